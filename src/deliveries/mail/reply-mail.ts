@@ -140,8 +140,14 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
     const isNewHour = previous === undefined || nowMs - previous.sinceMs >= replyRateWindowMs
     const window = isNewHour ? { sinceMs: nowMs, count: 0 } : previous
     if (window.count >= replyEmailsPerHour) return false
-    recentCounts.set(to, { ...window, count: window.count + 1 })
-    return trySend(published, await templates.replyNotification(published), to, signal)
+    const isDone = await trySend(
+      published,
+      await templates.replyNotification(published),
+      to,
+      signal,
+    )
+    if (isDone) recentCounts.set(to, { ...window, count: window.count + 1 })
+    return isDone
   }
 
   const processComment = async (key: string, signal: AbortSignal): Promise<void> => {

@@ -293,6 +293,16 @@ describe('a reply notification', () => {
     clock.advance(replyRateWindowMs)
     expect(await nextMails()).toHaveLength(3)
   })
+
+  test('does not count towards that limit while the mail server defers it', async () => {
+    const parent = await addConfirmedComment()
+    for (let at = 0; at < replyEmailsPerHour; at++) await comment({ email: ben, parent })
+    failures.set(ana, new EmailDeferred('451 greylisted'))
+    expect(await nextMails()).toEqual([])
+    failures.clear()
+    clock.advance(limits.mailRetryMs)
+    expect(await nextMails()).toHaveLength(replyEmailsPerHour)
+  })
 })
 
 describe('reply email delivery', () => {
