@@ -13,6 +13,7 @@ const partHeaderBytesMax = 16_384
 const partOverheadBytesMax = partHeaderBytesMax + 256
 
 const truncated = 'its end is missing'
+const tooManyParts = 'it has too many parts'
 const invalidHeaders = 'a part has invalid headers, or the boundary occurs inside a part'
 
 interface PartInfo {
@@ -51,11 +52,9 @@ export function parseBoundary(contentType: string | null): string | undefined {
  */
 export async function parseMultipart(body: Buffer, boundary: string): Promise<readonly FormPart[]> {
   const parts: (PartInfo & { chunks: Buffer[] })[] = []
-  for await (const event of streamMultipart(
-    [dropEpilogue(body, boundary)],
-    boundary,
-    formPartsMax,
-  )) {
+  const form = dropEpilogue(body, boundary)
+  limitBoundaries(form, boundary)
+  for await (const event of streamMultipart([form], boundary, formPartsMax)) {
     if (Buffer.isBuffer(event)) parts.at(-1)?.chunks.push(event)
     else parts.push({ ...event, chunks: [] })
   }
@@ -79,6 +78,14 @@ function dropEpilogue(body: Buffer, boundary: string): Buffer {
   const end = start + marker.length + 1
   if (body.toString('latin1', end - 1, end) !== '-') throw malformed(invalidHeaders)
   return body.subarray(0, end)
+}
+
+/** Dicer keeps a line that only begins with the boundary as content, but is very slow if one chunk has many. */
+function limitBoundaries(body: Buffer, boundary: string): void {
+  const line = `\r\n--${boundary}`
+  let count = 0
+  for (let at = body.indexOf(line); at !== -1; at = body.indexOf(line, at + 1))
+    if (++count > formPartsMax + 1) throw malformed(tooManyParts)
 }
 
 /**
@@ -113,7 +120,7 @@ class PartReader {
     })
     let count = 0
     this.#dicer.on('part', (stream) => {
-      if (++count > partsMax) throw malformed('it has too many parts')
+      if (++count > partsMax) throw malformed(tooManyParts)
       const part: OpenPart = { stream }
       this.#parts.push(part)
       stream.on('header', (headers) => {
@@ -150,6 +157,8 @@ class PartReader {
 
   async end(): Promise<void> {
     if (this.#parts.some(({ info }) => info === undefined)) throw malformed(invalidHeaders)
+    // Dicer may end the last part only now, and does not finish until that has been read.
+    this.#parts.at(-1)?.stream.resume()
     this.#dicer.end()
     if (!(await this.#isComplete)) throw malformed(truncated)
   }

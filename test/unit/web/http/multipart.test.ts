@@ -86,9 +86,17 @@ describe('the multipart parser', () => {
     expect(await parseMultipart(body, 'b')).toHaveLength(1)
   })
 
+  test('keeps a content line that only starts with the boundary', async () => {
+    const [part] = await parseMultipart(form(['--b', head, '', 'x', '--bc', 'y', '--b--']), 'b')
+    expect(part?.bytes.toString()).toBe('x\r\n--bc\r\ny')
+  })
+
   test.each([
     ['an incomplete closing boundary', ['--b', head, '', 'x', '--b-', '--b--']],
-    ['a content line that starts with the boundary', ['--b', head, '', 'x', '--bc', 'y', '--b--']],
+    [
+      'a thousand content lines that start with the boundary',
+      ['--b', head, '', ...Array.from({ length: 1_000 }, () => '--bc'), '--b--'],
+    ],
     [
       'an oversized header',
       ['--b', head, `X: ${'x'.repeat(17_000)}`, '', '', '--b', head, '', '', '--b--'],

@@ -86,8 +86,8 @@ test.each([
 })
 
 test('a multipart body that is full of its own boundary is rejected', async () => {
-  expect(await (await post('/micropub', multipart, '--xy'.repeat(2_000))).text()).toContain(
-    'inside a part',
+  expect(await (await post('/micropub', multipart, '\r\n--xy'.repeat(2_000))).text()).toContain(
+    'too many parts',
   )
 })
 
