@@ -8,7 +8,7 @@ import type { Client, HttpResponse } from '../clients/client.ts'
 import { asEdit, isSaved, type EditorTab } from '../clients/editor-tab.ts'
 import { administrator } from './workload.ts'
 
-type Captured = ReturnType<EditorTab['client']['capture']>
+export type Captured = ReturnType<EditorTab['client']['capture']>
 
 const attemptsMax = 3
 const stoppedSchema = z.object({ isBlocked: z.boolean().default(false) })

@@ -12,7 +12,7 @@ import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
 import { findMarkers, paragraphCount } from '../model/text.ts'
-import { saveFromTab } from './resolve-overlaps.ts'
+import { saveFromTab, type Captured } from './resolve-overlaps.ts'
 import { administrator, defineWorkload, type Fixture, type Workload } from './workload.ts'
 
 const weights = {
@@ -185,25 +185,30 @@ class SharedPost {
   }
 }
 
-/** Whether one of these revisions or of their ancestors has the body, or cannot be read. */
+/**
+ * Whether one of these revisions or of their ancestors has the form's body, or cannot be read. A deferred save has no
+ * parents until it is replayed, so the form's base stands in for them.
+ */
 async function mayHaveSaved(
   { posts }: Blog,
-  id: string,
+  created: { readonly id: string; readonly revision: string },
   heads: readonly string[],
-  body: string,
+  { body, was }: Captured,
 ): Promise<boolean> {
   const revisionIds = new Set(heads)
   for (const revisionId of revisionIds) {
-    const revision = await posts.revisionAt(id, revisionId).catch(ignoreStoreError)
+    const revision = await posts.revisionAt(created.id, revisionId).catch(ignoreStoreError)
     if (revision === undefined || revision.fields.body === body) return true
-    for (const parent of revision.parents) revisionIds.add(parent)
+    const isDeferred = revision.parents.length === 0 && revisionId !== created.revision
+    for (const parent of isDeferred ? was.split('.') : revision.parents) revisionIds.add(parent)
   }
   return false
 }
 
 export const workingCopies: Workload = defineWorkload(weights, async (fixture) => {
   const { client, token, world } = fixture
-  const post = new SharedPost(fixture, (await createPost(client, token, 'working-copy')).id)
+  const created = await createPost(client, token, 'working-copy')
+  const post = new SharedPost(fixture, created.id)
   const synchronise = async (): Promise<void> => {
     for (const tab of post.tabs) await tab.sync((request) => client.request(request))
   }
@@ -270,7 +275,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         )
         actor.report.require(
           mayBeSuperseded ||
-            (await actor.store((blog) => mayHaveSaved(blog, post.id, heads, saved.body))),
+            (await actor.store((blog) => mayHaveSaved(blog, created, heads, saved))),
           'durability',
           'a save stores exactly the text that was shown',
           `The save by ${actor.label} stored different text than its editor showed.`,
