@@ -325,6 +325,16 @@ describe('an open overlap', () => {
     expect(await readVersions()).toEqual([[6, 7, 8].map(price)])
   })
 
+  test.each([6, 7])('keeps both versions when an outside edit saves %i', async (saved) => {
+    const post = await servers.start(1, { title: 'Bread', body: wrap(price(5)) })
+    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+    await type(ben, wrap(price(6)))
+    await type(ann, wrap(price(7)))
+    await servers.editByApi(post, { body: wrap(price(saved)) })
+    await ann.sync()
+    expect(await readVersions()).toEqual([[price(6), price(7)]])
+  })
+
   test('restores a deleted passage as a paragraph', async () => {
     await type(await editApart('offline', prices), 'Start here.\n\nEnd there.')
     const overlap = await readOverlap()

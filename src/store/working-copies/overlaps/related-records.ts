@@ -33,6 +33,8 @@ export function hasThirdSide(records: readonly OverlapRecord[]): boolean {
 
 /** The words that a join has garbled, and what each version has instead. Undefined if somebody wrote them. */
 function findGarbled({ text, versions }: OverlapRecord) {
+  // An outside edit's record omits a side that is joined text, and somebody on that side may have written the words.
+  if (versions.length < 2) return undefined
   const texts = versions.map((each) => each.text)
   const {
     head,
