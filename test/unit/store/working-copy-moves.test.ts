@@ -534,6 +534,33 @@ describe('renumbered lines that are otherwise equal', () => {
 })
 
 describe('a repair', () => {
+  test.each(['resolved', 'discarded'])(
+    'keeps a word that belongs in an overlap in its version, and in a snapshot once that is %s',
+    async (how) => {
+      const steps = (...ends: string[]): string =>
+        write(...ends.map((end, at) => `Step ${at + 1}.${end}`))
+      const [ann, ben] = await openTabs({ body: steps('', '', ' Stir', '', ' Serve') })
+      const { workingCopies } = servers.blog()
+      // Like the diff of a restore, Ben's edit turns the characters of one step into another.
+      type(ben, 'Step 3. Stir\n\n', '')
+      type(ben, '4.', '3. Stir\n\nStep 4. Bake')
+      type(ann, '', ' Rest', 'Step 4.')
+      await sync(ben, ann)
+      const { values, version, overlaps } = await readCopy()
+      expect(values.body).not.toContain('Rest')
+      expect(await readOutcomes()).toEqual(
+        [' Bake', ' Rest'].map((end) => steps('', '', ' Stir', end, ' Serve')),
+      )
+
+      const { id, text } = overlaps[0]!
+      if (how === 'discarded') await workingCopies.discard(post.id, version)
+      else await workingCopies.resolveOverlap(post.id, 'ben', id, { from: text, to: text })
+      const [newest] = (await readCopy()).snapshots
+      const snapshot = await workingCopies.readSnapshot(post.id, newest!.id)
+      expect(snapshot?.changes['body']).toContain('Step 4. Rest')
+    },
+  )
+
   test.each([0, 1])('keeps words on their line if tab %i starts a new one there', async (at) => {
     const tabs = await openTabs()
     paste(tabs[at]!, 'Entry is free.', dogs)

@@ -140,7 +140,11 @@ class SharedPost {
       'a discarded working copy does not return',
       `The discarded working copy ${getEpoch(copy?.version)} of ${post.slug} is back.`,
     )
-    const recoverable = [body, conflicts, ...snapshots.map((snapshot) => snapshot.body)].join('\n')
+    // A repair can move a word out of the joined text and into one version of an overlap.
+    const versions = copy?.overlaps.flatMap((each) => each.versions.map(({ text }) => text)) ?? []
+    const recoverable = [body, conflicts, ...versions, ...snapshots.map((each) => each.body)].join(
+      '\n',
+    )
     for (const word of this.typed)
       report.require(
         recoverable.includes(word),
