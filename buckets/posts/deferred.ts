@@ -10,6 +10,7 @@
  *           S ◀── D
  *
  * Invariant: S and D are merged with nothing before M, because S contains guesses for the fields that were not sent.
+ * Those come from other heads, and D may remove their text, so S is not replayed until they can be merged too.
  */
 
 import { systemActors } from '../../src/common/blog/reserved-names.ts'
@@ -50,7 +51,9 @@ export function findDeferredSave({
 /** @param known - the post as this server sees it; undefined: no replica of it is reachable. */
 export function deferSave(
   edit: Edit,
-  known: (RevisionContent & { readonly descendsFromBase: boolean }) | undefined,
+  known:
+    | (RevisionContent & { readonly descendsFromBase: boolean; readonly provisional?: string })
+    | undefined,
   details: SaveDetails,
 ): Revision {
   const guess = known ?? {
@@ -64,7 +67,7 @@ export function deferSave(
   const provisional = {
     ...applyRetractions(fields, guess.fields),
     ...(isUnconfirmed && { isUnconfirmed }),
-    deferred: { ...edit, input },
+    deferred: { ...edit, input, ...(known?.provisional && { follows: known.provisional }) },
   }
   return makeRevision({ ...details, parents: [], fields: provisional, conflicts })
 }

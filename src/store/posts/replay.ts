@@ -24,6 +24,7 @@ import {
   mergeRevision,
   unreplayedSaves,
   view,
+  viewOwnSave,
   viewReadyHeads,
 } from '../../../buckets/posts/view.ts'
 import { bypassHead, withoutReversed } from '../../../buckets/posts/waiting-heads.ts'
@@ -48,8 +49,9 @@ export async function replayDeferred(
     const before = value
     const saves = unreplayedSaves(value, bases)
     for (const id of saves.filter((each) => !tried.has(each))) {
+      const replayed = await replay(history, value, bases, id).catch(ignoreStoreError)
+      if (replayed === 'too early') continue
       tried.add(id)
-      const replayed = await replay(history, value, id).catch(ignoreStoreError)
       if (replayed === 'no base') withoutBase.add(id)
       else value = replayed ?? value
     }
@@ -101,12 +103,19 @@ async function bypassWaitingHead(
 async function replay(
   history: History,
   value: PostValue,
+  bases: ReadonlyMap<string, Revision>,
   id: string,
-): Promise<PostValue | 'no base'> {
+): Promise<PostValue | 'no base' | 'too early'> {
   const save = (await history.find(value, id)) ?? (await substituteSave(history, value, id))
   const edit = save?.fields.deferred
   const replayed = save && edit && (await planReplay(history, value, save, edit))
   if (replayed === undefined) return 'no base'
+  // The save may show text of other heads, which a later save may have removed. It would return if they were merged last.
+  const follows = edit?.follows === undefined ? [] : [edit.follows]
+  if (viewOwnSave(value, bases, follows) !== undefined) return 'too early'
+  // The save was stored beside those heads, so a replica that lacks it may lack them too.
+  const isListed = [...value.heads, ...value.ancestors].some((each) => each.id === id)
+  if (!isListed && !(await history.canTrustAbsence())) return 'too early'
   const revisions = connectToHeads(value, replayed)
   const next = revisions.reduce(addRevision, value)
   await history.storeAll(value.id, [...droppedHeads([value], next), ...revisions])

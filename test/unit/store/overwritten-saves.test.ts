@@ -5,10 +5,10 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { withoutMetadata, type Edit } from '../../../buckets/posts/schema.ts'
-import type { PostInput, SaveOptions } from '../../../src/store/blog/blog.ts'
+import type { Blog, PostInput, SaveOptions } from '../../../src/store/blog/blog.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { blogOn } from '../../support/open-blog.ts'
-import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
+import { partitionedBlogs, splitOff } from '../../support/partitioned-blogs.ts'
 import { createPost, savePost, useHiddenVersions } from '../../support/save-post.ts'
 
 const body = 'One.\n\nTwo.\n\nThree.'
@@ -262,4 +262,40 @@ test("If-Match: * does not overwrite another user's pending save, which it could
   await savePost(b, unreadable, { body: withNumber(body) })
   await overwrite({ body: `Zero.\n\n${body}` }, { by: 'ben' })
   expect(await heal()).toMatchObject({ body: withNumber(`Zero.\n\n${body}`), conflicts: [] })
+})
+
+describe('text that a pending response showed from another pending save stays removed', () => {
+  const expected = { title: 'New', summary: 'Later', body, conflicts: [] }
+  const saveAgain = async (blog: Blog, id: string) =>
+    savePost(blog, (await blog.posts.read(id, { seen: [] }))!, { summary: 'Later' })
+
+  test('if the base of that save arrives last', async () => {
+    const { a, b, sides, post, unreadable, heal } = await failOver('a partition')
+    await a.settle()
+    const earlier = await splitOff(a.store)
+    const last = await savePost(a, unreadable, { math: true })
+    await savePost(b, last, { body: withNumber(body) })
+    const retitled = await savePost(b, unreadable, { title: 'New' })
+    expect(retitled.body).toBe(withNumber(body))
+    await savePost(b, retitled, { body })
+    await earlier.store.replicateTo(sides.b.store)
+    await saveAgain(b, post.id)
+    expect(await heal()).toMatchObject(expected)
+  })
+
+  test('if the removal is on a replica that lacks that save', async () => {
+    const { a, b, sides, post, unreadable, heal } = await failOver('a partition')
+    await savePost(b, unreadable, { body: withNumber(body) })
+    const retitled = await savePost(b, unreadable, { title: 'New' })
+    const { store } = await splitOff(a.store)
+    const crossed = await blogOn(store, { isSingleNode: false })
+    store.setHealth(2, 3)
+    await savePost(crossed, retitled, { body })
+    await b.settle()
+    await sides.b.store.replicateTo(store, ({ type }) => type === 'revisions')
+    await saveAgain(crossed, post.id)
+    await crossed.settle()
+    await store.replicateTo(a.store)
+    expect(await heal()).toMatchObject(expected)
+  })
 })
