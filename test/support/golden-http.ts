@@ -11,7 +11,8 @@ import type { CapturedHttp, HttpExchange } from './http-captures.ts'
 import type { HttpTestResponse } from './http-exchange.ts'
 
 const date = /^[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d GMT$/
-const tag = /^"[0-9A-Za-z]{20,22}"$/
+/** A random 128-bit number in base 62, without padding. */
+const tag = /^"[0-9A-Za-z]{15,22}"$/
 
 /** The state of one sequential replay of captures. */
 export class GoldenHttp {
@@ -108,7 +109,7 @@ function maskVariableParts(text: string): string {
     .replace(/"context":"[A-Za-z0-9+/]+={0,2}"/, '"context":"SEEN"')
     .replace(/^(X-Riak-Vclock: ).*(?=\r$)/gm, '$1CLOCK')
     .replace(/\b[0-9A-Za-z]{25,28}\b/g, 'MADE')
-    .replace(/^(Etag: )?[0-9A-Za-z]{20,22}(?=\r?$)/gm, '$1TAG')
+    .replace(/^(Etag: )?[0-9A-Za-z]{15,22}(?=\r?$)/gm, '$1TAG')
 }
 
 /** Compares the items of a plain, chunked or multipart list. Ignores one extra bucket on the captured node. */

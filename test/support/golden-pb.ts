@@ -67,7 +67,7 @@ function mask(message: Message<'RpbGetResp'>): Message<'RpbGetResp'> {
     ...message,
     vclock: message.vclock === undefined ? undefined : Buffer.from('clock'),
     content: message.content?.map((content) => {
-      expect(String(content.vtag)).toMatch(/^[0-9A-Za-z]{20,22}$/)
+      expect(String(content.vtag)).toMatch(/^[0-9A-Za-z]{15,22}$/)
       return { ...content, vtag: Buffer.from('vtag'), last_mod: 1, last_mod_usecs: 2 }
     }),
   }
