@@ -1,5 +1,5 @@
 /**
- * Decides which nodes of RIAK_NODES belong to the cluster that has the blog, by comparing their rings.
+ * Decides which nodes belong to the cluster that has the blog, by comparing their rings.
  *
  *     d1 reports: d1 d2 d3 d1 d2 …  ┐ the same ring: members
  *     d3 reports: d1 d2 d3 d1 d2 …  ┘
@@ -26,6 +26,8 @@ export interface RingReport {
   readonly lacks: readonly string[]
   /** Whether the node has any of the blog's data, if known. */
   readonly hasData?: boolean | undefined
+  /** For a node that was found through the ring: how many seeds have led to that ring. */
+  readonly seedCount?: number | undefined
 }
 
 /** Undefined for a member. Otherwise the reason for its exclusion, as a clause starting with "it". */
@@ -65,14 +67,19 @@ export function groupByCluster<T extends RingReport>(
 
 /**
  * The highest-scoring cluster is assumed to be the blog's. The criteria, in order: has the bucket types, responding
- * nodes, has blog data, ring members. Ties go to the first cluster.
+ * seeds, has blog data, ring members. Ties go to the first cluster.
+ *
+ * The nodes that were found through seeds stand in for those, but add no votes. Otherwise one wrong seed could outvote
+ * all others.
  */
 function scoreCluster(cluster: readonly RingReport[]): readonly number[] {
-  const nodes = new Set(cluster.map(({ node }) => node)).size
+  const seeds = cluster.flatMap(({ node, seedCount }) => (seedCount === undefined ? node : []))
+  const votes = Math.max(new Set(seeds).size, ...cluster.map(({ seedCount = 0 }) => seedCount))
   const hasBucketTypes = cluster.some(({ lacks }) => lacks.length === 0)
-  const hasData = cluster.some((report) => report.hasData === true)
+  // A failed query must not let a seed on an old disk win against the ring that it led to.
+  const hasData = cluster.some((report) => report.hasData ?? report.seedCount !== undefined)
   const members = Math.max(...cluster.map((report) => ringMembers(report).length))
-  return [Number(hasBucketTypes), nodes, Number(hasData), members]
+  return [Number(hasBucketTypes), votes, Number(hasData), members]
 }
 
 function hasHigherScore(a: readonly number[], b: readonly number[]): boolean {
@@ -96,7 +103,7 @@ export function classifyNodes(reports: readonly RingReport[]): readonly Verdict[
   })
 }
 
-function describeForeignNode(report: RingReport, members: readonly string[]): string {
+export function describeForeignNode(report: RingReport, members: readonly string[]): string {
   const itsMembers = ringMembers(report)
   const others = `the others are ${members.join(', ')}`
   return itsMembers.length === 1 && itsMembers[0] === report.node

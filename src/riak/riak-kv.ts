@@ -190,7 +190,7 @@ export interface MapReduceJob extends CallOptions {
   readonly query: readonly MapReducePhase[]
 }
 
-/** One of the nodes in RIAK_NODES. */
+/** A seed, which is an entry of RIAK_NODES, or a member that was found through one. */
 export interface NodeHealth {
   /** As in `StoreError.node`. */
   readonly address: string
@@ -199,6 +199,8 @@ export interface NodeHealth {
   readonly reason: string
   /** The node responds but is excluded, because it belongs to a different cluster. */
   readonly isForeignNode?: boolean
+  /** @internal The ring member whose name led to this address. Absent for a seed. */
+  readonly member?: string
 }
 
 export interface RiakHealth {
@@ -208,6 +210,8 @@ export interface RiakHealth {
   readonly changedAtMs: number
   /** Absent where the backend has no addresses. */
   readonly nodes?: readonly NodeHealth[]
+  /** @internal Seeds that are no member's address, such as one that has left. They are not in `nodes`. */
+  readonly unusedSeeds?: readonly NodeHealth[]
   /** Why an embedded node's disk is not writable. Cleared by the next successful write. */
   readonly rejectionReason?: string
 }
@@ -265,6 +269,8 @@ export interface RiakKv {
   health(): RiakHealth
   /** @internal When each Riak node last disconnected or reconnected, by its name, in monotonic ms. */
   connectionChanges?(): ReadonlyMap<string, number>
+  /** @internal Reads the ring now, and resolves once each new member has been tried. */
+  followRing?(): Promise<void>
   /** Latencies per node. Absent if the backend has no addresses. */
   times?(): readonly NodeTimes[]
   /**

@@ -14,7 +14,7 @@ import type { RiakHealth, RiakKv } from '../../src/riak/riak-kv.ts'
 import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { openClusterNode, openHttpNode } from '../support/listening-node.ts'
-import { blogOn, recordingLog } from '../support/open-blog.ts'
+import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'
 import { freePort, until } from '../support/program.ts'
 import { fakeRing, onRing, threeNodeOwners } from '../support/fake-ring.ts'
 import { fakeClock } from '../support/fake-clock.ts'
@@ -176,7 +176,7 @@ describe('doctor', () => {
     node.onConnection((socket) => {
       if (++opened === 1) socket.destroy()
     })
-    const [probe] = await probeNodes([node.address], {
+    const [probe] = await probeNodes([node.address], memoryRiak(), {
       clock: systemClock(),
       random: seededRandom(9),
     })

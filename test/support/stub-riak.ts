@@ -108,7 +108,8 @@ export async function openStubRiak(port = 0): Promise<StubRiak> {
     })
   }
 
-  const server = createServer(serve)
+  // As in Riak. Otherwise the second of two pipelined responses waits 40 ms.
+  const server = createServer({ noDelay: true }, serve)
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
     server.listen(port, '127.0.0.1', resolve)

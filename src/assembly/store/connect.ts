@@ -20,6 +20,7 @@ export function connect(
     ConnectOptions,
     | 'mayStartDown'
     | 'home'
+    | 'follow'
     | 'login'
     | 'isInProcess'
     | 'minTimeoutMs'

@@ -32,6 +32,7 @@ interface PatchedOptions extends ConnectionOptions {
 
 /** The connection class of basho-riak-client, which ships no types. */
 interface ClientConnection extends Connection {
+  remoteAddress: string
   remotePort: number
   _connection: Socket | null
   _receiveData(data: Buffer): void
@@ -85,6 +86,7 @@ function patchConnection(ClientConnection: ClientConnectionClass) {
       else if (login !== undefined)
         this.#adopt(await authenticate(plain, { login, host, port, lookup }))
       else addLookup(plain)
+      this.remoteAddress = host
       this.remotePort = port
       super.connect()
     }

@@ -58,27 +58,49 @@ export function tracksLatency(kind: CallKind): boolean {
   return kind === 'put' || callKinds[kind] === 'short read'
 }
 
+/** One node's latencies for one kind of call. */
+interface NodeStats {
+  readonly latencies: LatencyHistogram
+  /** The number of consecutive late responses, and the time of the last response. */
+  readonly latest: { late: number; atMs: number }
+  /** The exponential moving average of the latency, and when it was last updated. */
+  readonly mean: { ms: number; atMs: number }
+}
+
 /** Latency statistics for one kind of call. */
 interface CallStats {
-  readonly latencies: readonly LatencyHistogram[]
-  /** Per node: the number of consecutive late responses, and the time of the last response. */
-  readonly latest: readonly { late: number; atMs: number }[]
-  /** Per node: the exponential moving average of the latency, and when it was last updated. */
-  readonly means: readonly { ms: number; atMs: number }[]
+  /** By address. */
+  readonly nodes: Map<string, NodeStats>
   /** Responses since the threshold was last calculated. */
   newSamples: number
   thresholdMs: number
 }
 
+const createCallStats = (): CallStats => ({
+  nodes: new Map(),
+  newSamples: 0,
+  thresholdMs: riakLateMsMax,
+})
+
+const createNodeStats = (): NodeStats => ({
+  latencies: new LatencyHistogram(),
+  latest: { late: 0, atMs: 0 },
+  mean: { ms: 0, atMs: -Infinity },
+})
+
 export class HedgingPolicy {
   readonly #clock: Clock
-  readonly #nodeCount: number
   readonly #statsByKind = new Map<CallKind, CallStats>()
   #tokens: number = riakHedgesMax
 
-  constructor(clock: Clock, nodeCount: number) {
+  constructor(clock: Clock) {
     this.#clock = clock
-    this.#nodeCount = nodeCount
+  }
+
+  /** Forgets all other nodes, whose latencies would otherwise affect the threshold for ever. */
+  retain(addresses: readonly string[]): void {
+    for (const { nodes } of this.#statsByKind.values())
+      for (const node of nodes.keys()) if (!addresses.includes(node)) nodes.delete(node)
   }
 
   /** Call this when sending a request, and cancel the timer when the response arrives. */
@@ -86,27 +108,25 @@ export class HedgingPolicy {
     return deadline(this.#clock, this.#getStats(kind).thresholdMs, onLate)
   }
 
-  /** @param node - the node's index. */
-  recordLatency(kind: CallKind, node: number, ms: number): void {
+  /** @param node - the node's address. */
+  recordLatency(kind: CallKind, node: string, ms: number): void {
     const stats = this.#getStats(kind)
-    stats.latencies[node]?.add(ms)
+    const { latencies, latest } = this.#getNodeStats(kind, node)
+    latencies.add(ms)
     this.#updateMean(kind, node, ms)
-    const latest = stats.latest[node]
-    if (latest !== undefined) {
-      latest.late = ms > stats.thresholdMs ? latest.late + 1 : 0
-      latest.atMs = this.#clock.monotonicMs()
-    }
+    latest.late = ms > stats.thresholdMs ? latest.late + 1 : 0
+    latest.atMs = this.#clock.monotonicMs()
     if (++stats.newSamples < recalculateEvery) return
     stats.newSamples = 0
-    stats.thresholdMs = computeThreshold(stats.latencies)
+    stats.thresholdMs = computeThreshold(stats)
   }
 
   /** Charges the caller's retry to the budget, or counts a timeout that is not retried as a slow response. */
-  recordTimeout({ kind, timeoutMs, maxTimeoutMs = 0 }: TimedCall, node: number): void {
+  recordTimeout({ kind, timeoutMs, maxTimeoutMs = 0 }: TimedCall, node: string): void {
     if (maxTimeoutMs > timeoutMs) {
       // A node that still seems fast attracts every first attempt, so it may never get to send a slow response.
-      const mean = this.#getStats(kind).means[node]
-      if (mean !== undefined && mean.ms <= riakLateMsMax) mean.atMs = -Infinity
+      const { mean } = this.#getNodeStats(kind, node)
+      if (mean.ms <= riakLateMsMax) mean.atMs = -Infinity
       if (this.#slowClusterMs(kind) !== undefined) this.#tokens = Math.max(0, this.#tokens - 1)
     } else if (timeoutMs >= limits.riakTimeoutMsDefault) {
       // Otherwise a cluster that is slower than every timeout would never count as slow.
@@ -123,23 +143,22 @@ export class HedgingPolicy {
   }
 
   /** Whether a node has been repeatedly late with this kind of call. Expires after `riakSlowMs`. */
-  isSlow(kind: CallKind, node: number): boolean {
-    const latest = this.#statsByKind.get(kind)?.latest[node]
+  isSlow(kind: CallKind, node: string): boolean {
+    const latest = this.#statsByKind.get(kind)?.nodes.get(node)?.latest
     if (latest === undefined || latest.late < slowAfter) return false
     return this.#clock.monotonicMs() - latest.atMs < riakSlowMs
   }
 
-  /** @param addresses - node addresses, by index. */
   times(addresses: readonly string[]): readonly NodeTimes[] {
-    const summarise = (kind: CallKind, node: number): LatencySummary | undefined => {
-      const latency = this.#statsByKind.get(kind)?.latencies[node]
+    const summarise = (kind: CallKind, node: string): LatencySummary | undefined => {
+      const latency = this.#statsByKind.get(kind)?.nodes.get(node)?.latencies
       const median = latency?.quantile(0.5)
       const slow = latency?.quantile(0.95)
       return median === undefined || slow === undefined ? undefined : { median, slow }
     }
-    return addresses.map((address, node) => {
-      const reads = summarise('get', node)
-      const writes = summarise('put', node)
+    return addresses.map((address) => {
+      const reads = summarise('get', address)
+      const writes = summarise('put', address)
       return { address, ...(reads && { reads }), ...(writes && { writes }) }
     })
   }
@@ -158,9 +177,8 @@ export class HedgingPolicy {
     return true
   }
 
-  #updateMean(kind: CallKind, node: number, ms: number): void {
-    const mean = this.#getStats(kind).means[node]
-    if (mean === undefined) return
+  #updateMean(kind: CallKind, node: string, ms: number): void {
+    const { mean } = this.#getNodeStats(kind, node)
     const nowMs = this.#clock.monotonicMs()
     const beforeMs = nowMs - mean.atMs < meanExpiryMs ? mean.ms : 0
     mean.ms = beforeMs + meanWeight * (Math.min(ms, meanSampleMsMax) - beforeMs)
@@ -171,7 +189,8 @@ export class HedgingPolicy {
   #slowClusterMs(kind: CallKind): number | undefined {
     const nowMs = this.#clock.monotonicMs()
     let fastestMs: number | undefined
-    for (const { ms, atMs } of this.#statsByKind.get(kind)?.means ?? []) {
+    for (const { mean } of this.#getStats(kind).nodes.values()) {
+      const { ms, atMs } = mean
       if (nowMs - atMs >= meanExpiryMs) continue
       if (ms <= riakLateMsMax) return undefined
       fastestMs = Math.min(fastestMs ?? ms, ms)
@@ -180,25 +199,18 @@ export class HedgingPolicy {
   }
 
   #getStats(kind: CallKind): CallStats {
-    let stats = this.#statsByKind.get(kind)
-    if (stats === undefined) {
-      stats = {
-        latencies: Array.from({ length: this.#nodeCount }, () => new LatencyHistogram()),
-        latest: Array.from({ length: this.#nodeCount }, () => ({ late: 0, atMs: 0 })),
-        means: Array.from({ length: this.#nodeCount }, () => ({ ms: 0, atMs: -Infinity })),
-        newSamples: 0,
-        thresholdMs: riakLateMsMax,
-      }
-      this.#statsByKind.set(kind, stats)
-    }
-    return stats
+    return this.#statsByKind.getOrInsertComputed(kind, createCallStats)
+  }
+
+  #getNodeStats(kind: CallKind, node: string): NodeStats {
+    return this.#getStats(kind).nodes.getOrInsertComputed(node, createNodeStats)
   }
 }
 
 /** The median node's latency percentile, in ms. With two nodes, the faster one is used. */
-function computeThreshold(latencies: readonly LatencyHistogram[]): number {
-  const known = latencies
-    .map((latency) => latency.quantile(riakLatePercent / 100))
+function computeThreshold({ nodes }: CallStats): number {
+  const known = [...nodes.values()]
+    .map(({ latencies }) => latencies.quantile(riakLatePercent / 100))
     .filter((ms) => ms !== undefined)
     .toSorted((a, b) => a - b)
   const median = known[Math.floor((known.length - 1) / 2)] ?? riakLateMsMax

@@ -16,7 +16,7 @@ export interface ClusterSnapshot {
   readonly unsettledMs: number
   /** The embedded store, whose only node holds every replica. */
   readonly isSingleNode: boolean
-  /** The connections to `RIAK_NODES`, and when one was last lost or regained. */
+  /** The client's nodes, and when one was last lost or regained. */
   readonly connections: { readonly up: number; readonly of: number; readonly changedMs: number }
 }
 

@@ -5,7 +5,7 @@
  *                                                                           ↕ once a minute
  *                                                          other servers ◀─▶ stored failure times
  *
- * Connection state is not enough, because RIAK_NODES may list only some nodes or a load balancer. Servers also share
+ * Connection state is not enough, because a server may be pinned to some nodes, or use a load balancer. Servers also share
  * failure times, since a newly started one cannot know that a node was down a minute ago.
  */
 

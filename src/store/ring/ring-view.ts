@@ -88,12 +88,6 @@ export class RingView {
     return this.#owners.get(partition)
   }
 
-  /** The owners of all partitions in order; undefined for those that are not known yet. */
-  owners(): readonly (string | undefined)[] {
-    const size = 2 ** Math.ceil(Math.log2(Math.max(0, ...this.#owners.keys()) + 1))
-    return Array.from({ length: size }, (_, partition) => this.#owners.get(partition))
-  }
-
   /** All known nodes that own partitions, up or not. */
   nodes(): readonly string[] {
     return [...new Set(this.#owners.values())].sort()

@@ -44,7 +44,7 @@ async function setUp() {
       await settle()
     }
   }
-  const started = dispatcher.start({ mayBeDown: false })
+  const started = dispatcher.nodes.start({ mayBeDown: false })
   await settle()
   await started
   return {

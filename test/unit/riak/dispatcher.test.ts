@@ -39,7 +39,7 @@ describe('dispatcher', () => {
           random: seededRandom(5),
           log: { write: () => undefined },
         })
-        const start = dispatcher.start({ mayBeDown: true })
+        const start = dispatcher.nodes.start({ mayBeDown: true })
         const calls: {
           ends: number
           sent: number

@@ -57,7 +57,7 @@ async function setUp(nodeCount: number): Promise<Fixture> {
     random: seededRandom(5),
     log: { write: () => undefined },
   })
-  const started = dispatcher.start({ mayBeDown: false })
+  const started = dispatcher.nodes.start({ mayBeDown: false })
   const settle = async (): Promise<void> => {
     for (let i = 0; i < 20; i++) await Promise.resolve()
   }

@@ -42,7 +42,7 @@ describe('LatencyHistogram', () => {
   })
 })
 
-function setUp(nodeCount = 3): {
+function setUp(): {
   readonly clock: FakeClock
   readonly late: HedgingPolicy
   readonly called: string[]
@@ -52,13 +52,13 @@ function setUp(nodeCount = 3): {
 } {
   const clock = fakeClock()
   const called: string[] = []
-  const late = new HedgingPolicy(clock, nodeCount)
+  const late = new HedgingPolicy(clock)
   return {
     clock,
     late,
     called,
     answers: (node, ms, count = 100) => {
-      for (let n = 0; n < count; n++) late.recordLatency('get', node, ms)
+      for (let n = 0; n < count; n++) late.recordLatency('get', `n${node}`, ms)
     },
     ask: (name) => late.watch('get', () => called.push(`${name} at ${clock.monotonicMs()}`)),
   }
@@ -85,7 +85,7 @@ describe('HedgingPolicy', () => {
 
   test('uses the latency of the median node as the threshold, within bounds', () => {
     const lateAfter = (...usualMs: readonly number[]): number => {
-      const w = setUp(usualMs.length)
+      const w = setUp()
       usualMs.forEach((ms, node) => w.answers(node, ms))
       w.ask('a')
       w.clock.advance(5_000)
@@ -95,6 +95,16 @@ describe('HedgingPolicy', () => {
     expect(lateAfter(40, 50, 400)).toBeLessThan(60)
     expect(lateAfter(50, 400)).toBeLessThan(60)
     expect(lateAfter(900, 900, 900)).toBe(riakLateMsMax)
+  })
+
+  test('forgets the latency of a node that is no longer in use', () => {
+    const w = setUp()
+    w.answers(0, 1)
+    w.late.retain(['n1'])
+    w.answers(1, 900)
+    w.ask('a')
+    w.clock.advance(5_000)
+    expect(w.called).toEqual([`a at ${riakLateMsMax}`])
   })
 
   test('uses the maximum threshold until it has enough samples', () => {
@@ -126,7 +136,7 @@ describe('HedgingPolicy', () => {
     const w = setUp()
     w.answers(0, 5)
     for (const node of [1, 2]) w.answers(node, 900)
-    for (let n = 0; n < 1_000; n++) w.late.recordTimeout(read, 1 + (n % 2))
+    for (let n = 0; n < 1_000; n++) w.late.recordTimeout(read, `n${1 + (n % 2)}`)
     expect(w.late.chooseTimeoutMs(read)).toBe(400)
     for (let n = 0; n < 64; n++) expect(w.late.tryAcquire('get')).toBe(true)
   })
@@ -134,7 +144,7 @@ describe('HedgingPolicy', () => {
   test('keeps short timeouts if requests get either a fast response or none', () => {
     const w = setUp()
     for (let n = 0; n < 1_000; n++) {
-      w.late.recordTimeout(read, n % 3)
+      w.late.recordTimeout(read, `n${n % 3}`)
       expect(w.late.chooseTimeoutMs(read)).toBe(400)
       w.answers((n + 1) % 3, 5, 1)
     }
@@ -144,7 +154,7 @@ describe('HedgingPolicy', () => {
     const w = setUp()
     w.answers(0, 5)
     for (const node of [1, 2]) w.answers(node, 900)
-    w.late.recordTimeout(read, 0)
+    w.late.recordTimeout(read, 'n0')
     expect(w.late.chooseTimeoutMs(read)).toBeGreaterThan(8_000)
   })
 
@@ -154,7 +164,7 @@ describe('HedgingPolicy', () => {
     expect(w.late.chooseTimeoutMs(read)).toBeCloseTo(5_000, -1)
     expect(w.late.chooseTimeoutMs({ kind: 'get', timeoutMs: 400 })).toBe(400)
     expect(w.late.chooseTimeoutMs({ ...read, kind: 'put' })).toBe(400)
-    for (let n = 0; n < 64; n++) w.late.recordTimeout(read, 0)
+    for (let n = 0; n < 64; n++) w.late.recordTimeout(read, 'n0')
     expect(w.late.chooseTimeoutMs(read)).toBe(15_000)
     w.answers(0, 5, 4)
     expect(w.late.chooseTimeoutMs(read)).toBe(400)
@@ -162,7 +172,7 @@ describe('HedgingPolicy', () => {
 
   test('hedges no read while gets are slow on all nodes, whatever the latency of index queries', () => {
     const w = setUp()
-    for (const node of [0, 1, 2]) w.late.recordLatency('queryIndex', node, 900)
+    for (const node of [0, 1, 2]) w.late.recordLatency('queryIndex', `n${node}`, 900)
     expect(w.late.tryAcquire('queryIndex')).toBe(true)
     for (const node of [0, 1, 2]) w.answers(node, 500)
     expect([w.late.tryAcquire('get'), w.late.tryAcquire('queryIndex')]).toEqual([false, false])
@@ -170,7 +180,8 @@ describe('HedgingPolicy', () => {
 
   test('counts a cluster as slow for 30 s after the last attempts of reads time out', () => {
     const w = setUp()
-    for (const node of [0, 1, 2]) w.late.recordTimeout({ kind: 'get', timeoutMs: 4_000 }, node)
+    for (const node of [0, 1, 2])
+      w.late.recordTimeout({ kind: 'get', timeoutMs: 4_000 }, `n${node}`)
     expect(w.late.chooseTimeoutMs(read)).toBeGreaterThan(3_000)
     w.clock.advance(30_000)
     expect(w.late.chooseTimeoutMs(read)).toBe(400)

@@ -18,7 +18,7 @@ export interface StoreToExamine {
   readonly site: string
   readonly clock: Clock
   readonly random: Random
-  /** A list of `host:port`. */
+  /** The `host:port` of each seed, or of the embedded node. */
   readonly addresses: readonly string[]
   /** A client connected to all nodes. */
   readonly riak: RiakKv
@@ -37,7 +37,7 @@ export interface StoreToExamine {
 }
 
 export interface CheckContext extends StoreToExamine {
-  /** One probe result per address in RIAK_NODES. */
+  /** One probe result for each seed that is in use, and for each member that the client has found. */
   readonly nodes: readonly ProbedNode[]
   readonly reachable: readonly ReachableNode[]
   /** Whether to include steps that are too slow for server startup. */

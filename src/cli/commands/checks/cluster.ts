@@ -1,5 +1,5 @@
 /**
- * Checks that the addresses in RIAK_NODES belong to one cluster, that no member is missing from the list, and that none
+ * Checks that the nodes belong to one cluster, that the client has an address for every member, and that none
  * is down. A foreign node gets no other findings.
  *
  *     each node ──preflist of a key──▶ the owners of its replicas, up or not
@@ -71,7 +71,7 @@ const checkRingKeys = 48
 
 interface ClusterObservations {
   readonly facts: readonly ClusterFacts[]
-  /** Unreachable addresses in RIAK_NODES. */
+  /** The addresses of unreachable nodes. */
   readonly unreachable: readonly string[]
   /** Whether two addresses whose nodes have the same name lead to the same node. */
   readonly isOne: (a: string, b: string) => boolean
@@ -251,7 +251,7 @@ export function assessCluster(cluster: ClusterObservations): Findings {
         unreachable.length === 0
           ? `the cluster has members that RIAK_NODES does not name: ${formatNames(unnamed)}`
           : `RIAK_NODES names ${members.length - missing} of the ${members.length} members of the cluster`,
-        'add them to RIAK_NODES: only the listed nodes receive requests and are available for failover',
+        'they receive no requests: add them to RIAK_NODES, or let servers follow the ring ("Seeds" in docs/cluster.md)',
       ),
     )
   }

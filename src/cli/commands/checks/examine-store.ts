@@ -22,7 +22,7 @@ import { checkCluster } from './cluster.ts'
 import { checkHandoff } from './handoff.ts'
 import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
-import { assessNodes, checkVersions, isRiak2 } from './nodes.ts'
+import { assessNodes, assessUnusedSeeds, checkVersions, isRiak2 } from './nodes.ts'
 import { checkIndexes } from './secondary-indexes.ts'
 import { checkSendingCentre } from './sending-centre.ts'
 import { checkStored } from './scan-store.ts'
@@ -50,6 +50,7 @@ export const checkStaggerMs = 500
 /** These run first, because the load of the others would change the measured times. */
 const nodeChecks: readonly Check[] = [
   { name: 'nodes', isQuick: true, run: (context) => assessNodes(context.nodes, context) },
+  { name: 'nodes', isQuick: true, run: ({ riak }) => assessUnusedSeeds(riak.health()) },
   { name: 'cluster', isQuick: true, run: checkCluster },
   { name: 'versions', isQuick: true, run: checkVersions },
   { name: 'clocks', isQuick: true, run: checkClocks },
@@ -134,7 +135,7 @@ export async function examineStore(
   report: (finding: NamedFinding) => void,
   signal?: AbortSignal,
 ): Promise<readonly NodeFacts[]> {
-  const nodes = await probeNodes(store.addresses, store)
+  const nodes = await probeNodes(store.addresses, store.riak, store)
   const reachable = nodes.filter((node) => node.kind === 'answers')
   const disconnect = () => Promise.all(reachable.map(({ riak }) => riak.stop()))
   const close = (): void => void disconnect()

@@ -52,7 +52,7 @@ export interface Finding {
 
 /** How a finding relates to a node that is down. */
 export type OutageRole =
-  /** An address in RIAK_NODES does not respond. The node may still serve the cluster. */
+  /** A node's address does not respond. The node may still serve the cluster. */
   | 'unreachable'
   /** The other members cannot reach a node. */
   | 'cause'

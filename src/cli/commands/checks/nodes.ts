@@ -1,8 +1,14 @@
-/** Checks that each node in RIAK_NODES is reachable and runs a supported Riak version. */
+/** Checks that each node is reachable and runs a supported Riak version. */
 
 import { formatMs } from '../../../common/encoding/text.ts'
 import type { StoreError } from '../../../common/errors.ts'
-import { isRealRiak, type NodeFacts, type ReachableNode } from './probe-nodes.ts'
+import type { RiakHealth } from '../../../riak/riak-kv.ts'
+import {
+  isRealRiak,
+  type NodeFacts,
+  type ReachableNode,
+  type UnreachableNode,
+} from './probe-nodes.ts'
 import type { CheckContext } from './check.ts'
 import {
   ok,
@@ -31,8 +37,20 @@ export function assessNodes(
         `${kind} ${address}: ${name}, Riak ${version}, responds in ${formatMs(roundTripMs)}`,
       )
     }
-    return reportUnreachable(node.address, node.error, context, labAdvice)
+    return reportUnreachable(node, context, labAdvice)
   })
+}
+
+/** A seed without partitions that responds is probed like any node. */
+export function assessUnusedSeeds({ unusedSeeds = [] }: RiakHealth): Findings {
+  return unusedSeeds
+    .filter(({ isDown }) => isDown)
+    .map(({ address, reason }) =>
+      note(
+        `${address} in RIAK_NODES is not used, because every member has another address: ${reason}`,
+        'if it has left the cluster, replace it with a member when you next edit RIAK_NODES; to add a node, see "Grow from three nodes to five" in cluster/README.md',
+      ),
+    )
 }
 
 /**
@@ -50,11 +68,11 @@ export function adviseLabRestart(
 }
 
 function reportUnreachable(
-  address: string,
-  error: StoreError,
+  node: UnreachableNode,
   { isEmbedded, admin }: Pick<CheckContext, 'isEmbedded' | 'admin'>,
   labAdvice: string | undefined,
 ): Finding {
+  const { address, error, member } = node
   if (error.code === 'BLOG_SECURITY_ON') {
     const message = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
     const advice =
@@ -63,9 +81,19 @@ function reportUnreachable(
     return { check: 'security', ...wrong(message, advice) }
   }
   const reason = extractReason(error, address)
-  const message = `node ${address} is unreachable: ${reason}`
-  const advice = isEmbedded ? 'start it: npm start' : adviceFor(error, address, labAdvice)
-  return withOutageRole('unreachable', wrong(message, advice))
+  const name = member === undefined ? address : `${member} (${address})`
+  const [state, advice] =
+    node.isForeignNode === true
+      ? ['excluded', 'see "A node that comes back empty" in cluster/README.md']
+      : ['unreachable', isEmbedded ? 'start it: npm start' : adviceFor(node, labAdvice)]
+  const alternative =
+    member === undefined
+      ? ''
+      : '; if this machine reaches it at another address, add that to RIAK_NODES'
+  return withOutageRole(
+    'unreachable',
+    wrong(`node ${name} is ${state}: ${reason}`, advice + alternative),
+  )
 }
 
 /** The message of the error contains the reason for each address. */
@@ -76,11 +104,14 @@ function extractReason(error: StoreError, address: string): string {
   return from < 0 ? message : message.slice(from + prefix.length).replace(/\)$/, '')
 }
 
-function adviceFor(error: StoreError, address: string, labAdvice: string | undefined): string {
+function adviceFor(
+  { error, address, member }: UnreachableNode,
+  labAdvice: string | undefined,
+): string {
   // The reason quotes the system's or the TLS library's error.
   const reason = error.subcode === undefined ? extractReason(error, address) : ''
   if (/ENOTFOUND|EAI_AGAIN/.test(reason)) {
-    return 'the host name does not resolve: correct RIAK_NODES or DNS'
+    return `the host name does not resolve: correct ${member === undefined ? 'RIAK_NODES or ' : ''}DNS`
   }
   if (/CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/.test(reason)) {
     return (
@@ -97,7 +128,7 @@ function adviceFor(error: StoreError, address: string, labAdvice: string | undef
   }
   if (/certificate|_CERT|SELF_SIGNED|ERR_TLS/i.test(reason)) {
     return (
-      `its certificate must name ${address.replace(/:\d+$/, '')}, as RIAK_NODES does, and be signed by an ` +
+      `its certificate must name ${address.replace(/:\d+$/, '')} and be signed by an ` +
       'authority in the file RIAK_TLS_CA'
     )
   }
@@ -109,10 +140,10 @@ function adviceFor(error: StoreError, address: string, labAdvice: string | undef
     return 'riak admin security enable; or RIAK_TLS=optional until you have done so'
   }
   if (/ECONNREFUSED/.test(reason)) {
+    const ifLeft = `if it has left the cluster, remove ${address} from RIAK_NODES; `
     return (
       labAdvice ??
-      `nothing is listening: ${startAdvice}; if it has left the cluster, remove ` +
-        `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
+      `nothing is listening: ${startAdvice}; ${member === undefined ? ifLeft : ''}otherwise check listener.protobuf.internal in its riak.conf`
     )
   }
   if (error.subcode === 'wrong-protocol') {

@@ -1,13 +1,12 @@
-/** Probes each address in RIAK_NODES on a separate connection. */
+/** Probes each seed and each member that the client has found, on a separate connection. */
 
-import { StoreError } from '../../../common/errors.ts'
+import { OperationError, StoreError } from '../../../common/errors.ts'
 import type { Log } from '../../../common/ports.ts'
 import { connectRiak, type ConnectOptions } from '../../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 
 export interface ReachableNode {
   readonly kind: 'answers'
-  /** The address as written in RIAK_NODES. */
   readonly address: string
   /** A client connected only to this node. */
   readonly riak: RiakKv
@@ -18,10 +17,14 @@ export interface ReachableNode {
   readonly roundTripMs: number
 }
 
-interface UnreachableNode {
+export interface UnreachableNode {
   readonly kind: 'silent'
   readonly address: string
   readonly error: StoreError
+  /** The ring member whose name led to this address. Undefined for a seed. */
+  readonly member?: string | undefined
+  /** Something responds there, but not as a member. */
+  readonly isForeignNode?: boolean | undefined
 }
 
 export type ProbedNode = ReachableNode | UnreachableNode
@@ -40,17 +43,43 @@ type ProbeOptions = Pick<ConnectOptions, 'clock' | 'random' | 'login' | 'findEnd
  * Resolves when every node has responded or failed, which takes about 4 s on a timeout. The caller closes the
  * connections.
  */
-export function probeNodes(
-  addresses: readonly string[],
+export async function probeNodes(
+  seeds: readonly string[],
+  client: RiakKv,
   options: ProbeOptions,
 ): Promise<ProbedNode[]> {
+  await client.followRing?.()
+  const { nodes = [], unusedSeeds = [] } = client.health()
+  const addresses = [
+    ...seeds.filter(
+      (seed) => !unusedSeeds.some(({ address, isDown }) => address === seed && isDown),
+    ),
+    ...nodes.flatMap(({ address, member }) => (member === undefined ? [] : address)),
+  ]
   return Promise.all(
-    addresses.map(async (address) => {
+    [...new Set(addresses)].map(async (address) => {
       const node = await probeNode(address, options)
       // Retry once, because the first connection can time out on a busy machine.
-      return node.kind === 'silent' ? probeNode(address, options) : node
+      return applyVerdict(node.kind === 'silent' ? await probeNode(address, options) : node, client)
     }),
   )
+}
+
+/**
+ * The checks write to every reachable node, so a member counts only if the client has verified it. They compare a seed
+ * with the other nodes themselves, unless there are none.
+ */
+async function applyVerdict(node: ProbedNode, client: RiakKv): Promise<ProbedNode> {
+  const { address } = node
+  const { nodes = [], up } = client.health()
+  const health = nodes.find((candidate) => candidate.address === address)
+  if (health?.isDown !== true) return node
+  const { member, isForeignNode, reason } = health
+  if (node.kind === 'silent') return { ...node, member }
+  if (member === undefined && !(isForeignNode === true && up === 0)) return node
+  await node.riak.stop()
+  const error = new OperationError('BLOG_UNAVAILABLE', reason)
+  return { kind: 'silent', address, error, member, isForeignNode }
 }
 
 async function probeNode(

@@ -1,11 +1,9 @@
 /** Checks that the ring places the replicas of a key on distinct nodes, as far as the number of nodes allows. */
 
-import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { monitoringBucket } from '../../../common/cluster/location.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
-import { RingView } from '../../../store/ring/ring-view.ts'
+import { RingReader } from '../../../riak/ring-reader.ts'
 import type { CheckContext } from './check.ts'
 import { hasNoPreflists } from './cluster.ts'
 import { note, ok, type Findings } from './finding.ts'
@@ -17,8 +15,6 @@ const unavoidablePreflists = 2
 const poorShareMin = 1 / 8
 /** If the nodes' partition counts differ by more, transfers are still in progress. */
 const imbalanceMax = 2
-/** How many batches of `ringKeysMax` keys to sample. This covers a ring of 256 partitions. */
-const ringSampleRounds = 12
 
 export async function checkRingPlacement({ riak, isEmbedded }: CheckContext): Promise<Findings> {
   return isEmbedded ? [] : assessRingPlacement(await findPartitionOwners(riak))
@@ -49,21 +45,14 @@ export function assessRingPlacement(owners: readonly (string | undefined)[]): Fi
   ]
 }
 
-/** Samples preflists until every partition's owner is known, for at most `ringSampleRounds` rounds. */
+/** If a request fails, the owners that have not been found yet are undefined. */
 export async function findPartitionOwners(riak: RiakKv): Promise<readonly (string | undefined)[]> {
-  const view = new RingView()
+  const reader = new RingReader()
   try {
-    for (let round = 0; round < ringSampleRounds; round++) {
-      const keys = view.nextKeys(limits.ringKeysMax)
-      const preflists = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
-        riak.preflist({ type: 'default', bucket: monitoringBucket, key }),
-      )
-      for (const [index, key] of keys.entries()) view.recordOwners(key, preflists[index] ?? [])
-      if (round > 0 && !view.owners().includes(undefined)) break
-    }
-    return view.owners()
+    await reader.read((at) => riak.preflist(at), limits.storeConcurrency)
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    return hasNoPreflists(error) ? [] : view.owners()
+    if (hasNoPreflists(error)) return []
   }
+  return reader.owners
 }

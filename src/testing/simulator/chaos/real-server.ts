@@ -57,6 +57,8 @@ export class RealServer implements Server {
     const variables = {
       ...this.#options.variables,
       RIAK_NODES: this.nodes.join(),
+      // A server must stay on its side of a partition.
+      RIAK_FOLLOW_RING: 'off',
       PORT: String(port),
     }
     this.#store ??= await openCommandStore({

@@ -54,7 +54,7 @@ function addStatusGauges(registry: Registry, monitoring: Monitoring): void {
     registry,
     {
       name: 'ringpost_riak_node_up',
-      help: '1 if this entry of RIAK_NODES responds and belongs to the cluster.',
+      help: '1 if this Riak node responds and belongs to the cluster.',
       labelNames: ['node'],
     },
     () => monitoring.status().nodes.map((node) => [{ node: node.address }, Number(!node.isDown)]),
@@ -64,7 +64,7 @@ function addStatusGauges(registry: Registry, monitoring: Monitoring): void {
     {},
     {
       ringpost_riak_nodes_reachable: [
-        'Entries of RIAK_NODES that respond and belong to the cluster.',
+        'Riak nodes that respond and belong to the cluster.',
         () => monitoring.status().reachableNodes,
       ],
       ringpost_store_read_only: [
