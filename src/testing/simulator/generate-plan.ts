@@ -7,7 +7,7 @@
 
 import { Choices } from './model/choices.ts'
 import { checkedAfterRestore, countClientHosts, type Plan, type Step } from './model/plan.ts'
-import { varyPlan, withDataLoss, withLongOutage } from './vary-plan.ts'
+import { varyPlan, withDataLoss, withLongOutage, withOneSeed } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import { poorRingNodes } from './world/poor-claim.ts'
@@ -268,5 +268,6 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
       operations ? varied : withWorkload(varied, outage, 'completeness', 8),
       outage,
     )
+  if (!operations) varied = withOneSeed(varied, new Choices(seed ^ 0x0e5e_0000), isVaried)
   return drawsWorkloads ? withFinalWorkloads(varied) : varied
 }

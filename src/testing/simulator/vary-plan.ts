@@ -79,6 +79,13 @@ export function withDataLoss(plan: Plan, choose: Choices): Plan {
   return { ...plan, steps: insertStep(plan.steps, choose, loss) }
 }
 
+/** Servers have one seed in most plans in which nodes join or leave, and in some with the other drawn faults. */
+export function withOneSeed(plan: Plan, choose: Choices, hasDrawnFaults: boolean): Plan {
+  const changesRing = plan.steps.some(({ operation }) => /^faults\.(?:join|leave)$/.test(operation))
+  const hasOneSeed = changesRing ? !choose.oneIn(4) : hasDrawnFaults && choose.oneIn(4)
+  return hasOneSeed ? { ...plan, hasOneSeed } : plan
+}
+
 export function varyPlan(plan: Plan, choose: Choices): Plan {
   let steps = choose.oneIn(2) ? withLastingPartition(plan, choose) : plan.steps
   const insert = (operation: string, pauseMs = 0): void => {

@@ -66,6 +66,7 @@ export const planSchema: z.ZodType<Plan> = z.object({
   poorRing: z.boolean().optional(),
   lastWriteWins: z.boolean().optional(),
   quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),
+  hasOneSeed: z.boolean().optional(),
   variant: count.optional(),
   scenario: z.string().optional(),
   limits: z.partialRecord(z.enum(limitNames), z.int().positive()).optional(),

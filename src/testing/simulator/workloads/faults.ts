@@ -221,13 +221,25 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
         // Not awaited: it never finishes if the node or the claimant crashes meanwhile.
         void cluster.stageJoin().then(() => cluster.commit())
       },
-      leave({ choose, trace }) {
+      leave({ choose, server, trace }) {
         if (hasNodeLeft || cluster.members.length <= 3) return
         hasNodeLeft = true
-        const node = choose.one(cluster.members.slice(1))
+        const candidates = cluster.members.slice(1)
+        const seed = world.servers.find((each) => each === server)?.seed
+        const node = candidates.find(({ host }) => host.name === seed) ?? choose.one(candidates)
         trace(`${node.host.name} leaves`)
         void cluster.stageLeave(node).then(() => cluster.commit())
       },
+    },
+    check(observer) {
+      const server = world.servers.find((each) => each === observer.server)
+      if (server?.seed === undefined) return
+      const { nodes: used = [] } = server.process.riak.health()
+      const hosts = used.map(
+        ({ address, isDown }) => `${address.split(':')[0]}${isDown ? ' (down)' : ''}`,
+      )
+      const [actual, expected] = [hosts.toSorted().join(), nodes().toSorted().join()]
+      observer.requireEqual('a server with one seed uses every member', 'nodes', actual, expected)
     },
   }
 })

@@ -52,11 +52,13 @@ export class AbsenceOracle {
     })
   }
 
-  #listCoordinators({ name, nodes }: BlogServer): readonly ClusterNode[] {
+  #listCoordinators({ name, nodes, seed }: BlogServer): readonly ClusterNode[] {
     const { cluster, network } = this.#world
     return cluster.members.filter(
       ({ host }) =>
-        host.isRunning && nodes.includes(host.name) && network.isConnected(name, host.name),
+        host.isRunning &&
+        (seed !== undefined || nodes.includes(host.name)) &&
+        network.isConnected(name, host.name),
     )
   }
 

@@ -7,11 +7,15 @@ import { mountFile } from './storage.ts'
 import { blogUrl, type Server } from './system.ts'
 
 export interface ServerOptions
-  extends ClientHostOptions, Pick<BlogPorts, 'services' | 'runsWorkers' | 'servesAdditionalSites'> {
+  extends
+    ClientHostOptions,
+    Pick<BlogPorts, 'seed' | 'services' | 'runsWorkers' | 'servesAdditionalSites'> {
   readonly onOpen: (blog: Blog, server: BlogServer) => void
 }
 
 export class BlogServer extends ClientHost<BlogProcess> implements Server {
+  /** Undefined unless the server follows the ring. */
+  readonly seed: string | undefined
   readonly #files = new Map<string, Uint8Array>()
 
   constructor(options: ServerOptions) {
@@ -24,6 +28,7 @@ export class BlogServer extends ClientHost<BlogProcess> implements Server {
         onOpen: (blog) => options.onOpen(blog, this),
       }),
     )
+    this.seed = options.seed
   }
 
   /** The store of the latest process, which may have crashed. */
@@ -31,9 +36,9 @@ export class BlogServer extends ClientHost<BlogProcess> implements Server {
     return this.process.blog
   }
 
-  /** Empties the data folder of a stopped server. */
+  /** Empties the data folder of a stopped server, except for the ring's members, because its seed may have left. */
   deleteFiles(): void {
-    this.#files.clear()
+    for (const name of this.#files.keys()) if (name !== 'members') this.#files.delete(name)
   }
 
   fetch(path: string, init: RequestInit): Promise<readonly [Response, string]> {

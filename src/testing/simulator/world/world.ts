@@ -28,6 +28,8 @@ export interface Topology {
   /** Sets `allow_mult=false`, so that Riak keeps only the newest of several concurrent values. */
   readonly lastWriteWins?: boolean | undefined
   readonly quorums?: Quorums | undefined
+  /** Each server follows the ring from one seed. Otherwise it is pinned to the first members. */
+  readonly hasOneSeed?: boolean | undefined
   /** Otherwise the servers store the list of additional sites, but neither poll it nor serve them. */
   readonly servesAdditionalSites?: boolean
 }
@@ -74,9 +76,12 @@ export class World extends System<BlogServer> {
   ): Promise<void> {
     if (customTypes)
       this.cluster.replicaLog.customTypes = new Set(['default', ...Object.keys(customTypes)])
-    await this.cluster.form(this.#topology.nodes, collectBucketTypes(this.#topology, customTypes))
+    const { nodes, hasOneSeed } = this.#topology
+    await this.cluster.form(nodes, collectBucketTypes(this.#topology, customTypes))
     for (let index = 0; index < this.#topology.servers; index++) {
-      const server = this.#createServer(`s${index}`, { index, onOpen, runsWorkers: true })
+      // The first node never leaves, so it is the last choice.
+      const seed = hasOneSeed === true ? `n${(index + 1) % nodes}` : undefined
+      const server = this.#createServer(`s${index}`, { index, seed, onOpen, runsWorkers: true })
       this.servers.push(server)
       await server.start()
     }
@@ -137,7 +142,7 @@ export class World extends System<BlogServer> {
 
   #createServer(
     name: string,
-    options: Pick<ServerOptions, 'index' | 'onOpen' | 'runsWorkers'>,
+    options: Pick<ServerOptions, 'index' | 'seed' | 'onOpen' | 'runsWorkers'>,
   ): BlogServer {
     return new BlogServer({
       ...options,
