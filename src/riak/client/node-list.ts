@@ -103,14 +103,16 @@ export class NodeList {
 
   /** See `RiakKv.followRing`. */
   async followRing(): Promise<void> {
-    this.#reading ??= this.#readRing().finally(() => (this.#reading = undefined))
+    if (this.#follower === undefined) return
+    this.#reading ??= this.#readRing(this.#follower).finally(() => (this.#reading = undefined))
     await this.#reading
     await this.#addMembers()
   }
 
-  async #readRing(): Promise<void> {
+  async #readRing(follower: RingFollower): Promise<void> {
+    // The first check of a single seed runs after its admission.
     await this.#guard?.waitForCheck()
-    await this.#follower?.readRing(this.inUse)
+    await follower.readRing(this.inUse)
     // A pool is closed one read after it became unused, so that its requests can finish.
     const idle = this.#unused.filter(
       (pool) => pool.member !== undefined && this.#isUnused(pool) && pool.count('in flight') === 0,
