@@ -64,7 +64,7 @@ x-riak-environment: &riak-environment
 x-control: &control control:/var/lib/openriak-cluster-control
 x-limits: &limits ./cluster/compose-limits.conf:/etc/security/limits.d/zz-ringpost.conf:ro
 
-# The cluster's members. The host's own RIAK_NODES is not used, because its addresses are not valid in a container.
+# The blog's seeds, through which it finds the other members. The host's own RIAK_NODES is not used, because its addresses are not valid in a container.
 x-nodes: &nodes ${RINGPOST_RIAK_NODES:-riak1:8087,riak2:8087,riak3:8087,riak4:8087,riak5:8087}
 
 services:
@@ -137,12 +137,14 @@ services:
       RIAK_ADMIN: riak admin
       RIAK_JOIN_WAIT_S: ${RIAK_JOIN_WAIT_S:-900}
       RIAK_NODES: *nodes
+      # Unlike the seeds, this can change without restarting the blog.
+      RIAK_NODE_COUNT: ${RIAK_NODE_COUNT:-}
       USE_NODETOOL: 'true'
     entrypoint: [sh, -euc]
     command:
       - |
         trap '[ ! -e /data/setup-pending ] || echo failed > /data/setup-pending' EXIT
-        node_count=$$(echo "$$RIAK_NODES" | tr , ' ' | wc -w)
+        node_count=$${RIAK_NODE_COUNT:-$$(echo "$$RIAK_NODES" | tr , ' ' | wc -w)}
         ./compose-join.sh $$node_count
         ./wait-settled.sh
         ./bucket-types.sh < /data/bucket-types

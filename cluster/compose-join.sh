@@ -82,7 +82,7 @@ while :; do
   [ "$status" = "$last" ] || echo "$status"
   last=$status
   [ "$(($(date +%s) - start))" -lt "$wait_s" ] ||
-    fail "the nodes did not join within $wait_s s ($status). Check that RINGPOST_RIAK_NODES lists no removed node, or find the cause with 'docker compose logs | grep cluster:', then run 'docker compose up -d' again"
+    fail "the nodes did not join within $wait_s s ($status). Check that RIAK_NODE_COUNT is the number of nodes, or find the cause with 'docker compose logs | grep cluster:', then run 'docker compose up -d' again"
   sleep "$poll_s"
 done
 echo "the $valid nodes are one cluster"

@@ -128,6 +128,8 @@ test('Compose passes every variable of docs/configuration.md, apart from the lis
     // The nodes' HTTP port is detected, and the blog's container cannot run `riak admin`.
     'RIAK_HTTP_PORTS',
     'RIAK_TRANSFERS_COMMAND',
+    // The blog reaches every node under its own name.
+    'RIAK_FOLLOW_RING',
     // The nodes have no users or TLS.
     'RIAK_USER',
     'RIAK_PASSWORD',
@@ -363,18 +365,24 @@ test('the Compose Riak nodes are defined as in 0.7.0, so that an upgrade does no
 })
 
 test.each([
-  [5, {}],
-  [5, { RIAK_NODES: '127.0.0.1:10017' }],
-  [4, { RINGPOST_RIAK_NODES: 'riak1:8087,riak2:8087, riak4:8087,riak6:8087' }],
-])('the Compose blog and setup service both use %i nodes with %j', async (count, variables) => {
-  expect(readEnvironment(blogEnvironment(variables)).riakNodes).toHaveLength(count)
-  const script = serviceScript('setup').replaceAll(/^(?:trap|rm|\.\/(?!compose-join)).*$/gm, '')
-  const RIAK_NODES = interpolate(services['setup']!.environment!['RIAK_NODES']!, variables)
-  const { stdout } = await promisify(execFile)('sh', ['-euc', script.replace('./', 'echo ')], {
-    env: { ...process.env, RIAK_NODES },
-  })
-  expect(stdout).toBe(`compose-join.sh ${count}\n`)
-})
+  [5, 5, {}],
+  [5, 5, { RIAK_NODES: '127.0.0.1:10017' }],
+  [4, 4, { RINGPOST_RIAK_NODES: 'riak1:8087,riak2:8087, riak4:8087,riak6:8087' }],
+  [5, 6, { RIAK_NODE_COUNT: '6' }],
+])(
+  'the Compose blog has %i seeds and setup waits for %i nodes with %j',
+  async (seedCount, count, variables) => {
+    expect(readEnvironment(blogEnvironment(variables)).riakNodes).toHaveLength(seedCount)
+    const script = serviceScript('setup').replaceAll(/^(?:trap|rm|\.\/(?!compose-join)).*$/gm, '')
+    const setup = Object.entries(services['setup']!.environment!).map(
+      ([name, value]) => [name, interpolate(value, variables)] as const,
+    )
+    const { stdout } = await promisify(execFile)('sh', ['-euc', script.replace('./', 'echo ')], {
+      env: { ...process.env, ...Object.fromEntries(setup) },
+    })
+    expect(stdout).toBe(`compose-join.sh ${count}\n`)
+  },
+)
 
 test('the Compose setup service runs existing scripts', () => {
   const lines = serviceScript('setup')
