@@ -90,7 +90,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="RingpostRebalancing", severity="info"}', value: 1 }
 
-  - name: a node has left but is still in RIAK_NODES
+  - name: a firewall blocks a node that is up
     interval: 1m
     input_series:
       - series: up{job="ringpost", instance="a"}
