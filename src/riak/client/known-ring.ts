@@ -4,9 +4,16 @@ import { z } from 'zod'
 
 import type { AtomicFile } from '../../common/ports.ts'
 
+export interface KnownSeed {
+  /** The node that last responded there. */
+  node?: string | undefined
+  /** Its node was a member, and no longer is. The address may since have gone to another cluster. */
+  hasLeft?: boolean | undefined
+}
+
 export interface KnownRing {
-  /** Each seed's address, and the name of the node that last responded there. */
-  readonly seeds: Readonly<Record<string, string | null>>
+  /** By address. */
+  readonly seeds: Readonly<Record<string, KnownSeed>>
   /** The Protocol Buffers port of the members. */
   readonly port: number
   /** The names of the nodes that own partitions. */
@@ -14,7 +21,10 @@ export interface KnownRing {
 }
 
 const knownRingSchema: z.ZodType<KnownRing> = z.object({
-  seeds: z.record(z.string(), z.string().nullable()),
+  seeds: z.record(
+    z.string(),
+    z.object({ node: z.string().optional(), hasLeft: z.boolean().optional() }),
+  ),
   port: z.int().min(1).max(65_535),
   members: z.array(z.string()),
 })

@@ -18,7 +18,7 @@ import { describeForeignNode, ringMembers } from '../cluster-identity.ts'
 import type { PreflistEntry } from '../riak-kv.ts'
 import { RingReader } from '../ring-reader.ts'
 import type { PbRequest } from './connection.ts'
-import { readKnownRing, type KnownRing } from './known-ring.ts'
+import { readKnownRing, type KnownRing, type KnownSeed } from './known-ring.ts'
 import { hasPeers } from './membership-check.ts'
 import type { NodePool } from './node-pool.ts'
 import * as requests from './requests.ts'
@@ -36,10 +36,8 @@ export interface FollowOptions {
   readonly isServer: boolean
 }
 
-interface Seed {
+interface Seed extends KnownSeed {
   readonly address: NodeAddress
-  /** The node that last responded there. */
-  node?: string | undefined
   /** It leads to a ring or to posts that are not the blog's, which a node that has merely left does not. */
   isOtherCluster?: boolean
   /** Whether it is its node's own address. Undefined until a lookup has succeeded. */
@@ -75,7 +73,7 @@ export class RingFollower {
     const addresses = [...this.#seeds.keys()].map(({ name }) => name)
     const ring = await readKnownRing(this.#options.file, addresses)
     if (ring === undefined) return
-    for (const [{ name }, seed] of this.#seeds) seed.node = ring.seeds[name] ?? undefined
+    for (const [{ name }, seed] of this.#seeds) Object.assign(seed, ring.seeds[name])
     this.#members = ring.members
     this.#rememberedPort = ring.port
   }
@@ -104,6 +102,10 @@ export class RingFollower {
     return [...this.#seeds.values()].some((seed) => this.#identify(seed) === member)
   }
 
+  #isMember(seed: Seed): boolean {
+    return this.#members.includes(this.#identify(seed) ?? '')
+  }
+
   /** A seed that has not responded yet may have a member's very address. */
   #identify({ node, address }: Seed): string | undefined {
     const isAt = (member: string): boolean =>
@@ -115,8 +117,8 @@ export class RingFollower {
   isUnused(pool: NodePool): boolean {
     const seed = this.#seeds.get(pool)
     if (seed === undefined) return !this.listUnseeded().has(pool.member ?? '')
-    if (this.#members.length === 0 || seed.isOtherCluster === true) return false
-    if (this.#members.includes(this.#identify(seed) ?? '')) return false
+    if (this.#members.length === 0 || this.#isMember(seed)) return false
+    if (seed.isOtherCluster === true && seed.hasLeft !== true) return false
     return this.#locateMembers().size > 0 || this.#members.every((member) => this.#hasSeed(member))
   }
 
@@ -139,10 +141,11 @@ export class RingFollower {
     if (pool.isUp) return undefined
     if (pool.member !== undefined && owners.size === 0) return 'it does not report its ring'
     const peers = ringMembers(report).filter((peer) => peer !== node)
-    // A seed in another ring is left to the vote, and a node with posts may be the last member of a cluster that has shrunk.
+    const hasLeft = this.#seeds.get(pool)?.hasLeft === true
+    // Any other seed is left to the vote, and a node with posts may be the last member of a cluster that has shrunk.
     const isForeign =
-      peers.length > 0
-        ? pool.member !== undefined && !peers.some((peer) => this.#members.includes(peer))
+      hasLeft || (pool.member !== undefined && peers.length > 0)
+        ? !peers.some((peer) => this.#members.includes(peer))
         : this.isUnexpectedlyAlone(report) && hasData !== true
     return isForeign ? describeForeignNode(report, this.#members) : undefined
   }
@@ -201,17 +204,27 @@ export class RingFollower {
       await this.#reader.read((at) => send(requests.preflist(at)), 1)
       // A node that has left meanwhile has claimed every partition.
       if (!hasPeers(node, await send(preflistRequest))) return
-      this.#members = unique(this.#reader.owners.filter((owner) => owner !== undefined)).toSorted()
-      this.#save()
+      this.#setMembers(unique(this.#reader.owners.filter((owner) => owner !== undefined)))
     }
     await read().catch(ignoreStoreError)
+  }
+
+  #setMembers(members: readonly string[]): void {
+    const seeds = [...this.#seeds.values()].filter(
+      (seed) => seed.hasLeft === true || (this.#isMember(seed) && seed.isOtherCluster !== true),
+    )
+    this.#members = members.toSorted()
+    for (const seed of seeds) seed.hasLeft = !this.#isMember(seed)
+    this.#save()
   }
 
   #save(): void {
     const { file, isServer, log } = this.#options
     const { port } = this
     if (!isServer || port === undefined || this.#locateMembers().size === 0) return
-    const seeds = [...this.#seeds].map(([{ name }, { node = null }]) => [name, node] as const)
+    const seeds = [...this.#seeds].map(
+      ([{ name }, { node, hasLeft }]) => [name, { node, hasLeft }] as const,
+    )
     const ring: KnownRing = { seeds: Object.fromEntries(seeds), port, members: this.#members }
     const json = JSON.stringify(ring)
     if (json === this.#savedJson) return

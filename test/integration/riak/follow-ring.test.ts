@@ -385,6 +385,20 @@ describe('a process with the file of an earlier server', () => {
     expect(await write()).toBe('b')
   })
 
+  test('does not use a seed that has left and now belongs to a larger cluster with posts', async () => {
+    const hosts = await openHosts('a b c')
+    const first = await hosts.connect('a')
+    hosts.setRing('b c')
+    await first.followRing()
+    await hosts.stop('a')
+    await hosts.start('a', 'a x y z')
+    setPosts(hosts.node('a'), ['post'])
+    await first.until(() => hosts.node('a').received('RpbIndexReq') > 1)
+    expect([listNodes(first.riak), await first.write()]).toEqual(['b c', 'b c'])
+    await first.riak.stop()
+    expect(await (await hosts.connect('a')).write()).toBe('b c')
+  })
+
   test('prefers the members to a seed that was restored from before it joined', async () => {
     const hosts = await openAfterServer()
     setRing(hosts.node('a'), 'a', 'a')
