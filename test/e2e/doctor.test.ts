@@ -2,8 +2,12 @@
 import { chmodSync, mkdirSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import { openClusterNode } from '../support/listening-node.ts'
+import { blogOn } from '../support/open-blog.ts'
 import { createToken, freePort, runToEnd, serve, stage, until } from '../support/program.ts'
+import { connect } from '../support/riak-client.ts'
+import { openRiak342, openRiakLike } from '../support/stub-riak-versions.ts'
 
 const { env, remember } = stage('doctor')
 const secret = { SESSION_SECRET: 'thirty-two characters of a secret' }
@@ -20,6 +24,20 @@ interface Report {
   readonly findings: readonly { readonly check: string; readonly state: string }[]
   readonly wrong: number
 }
+
+test('index rebuild says once that it reads the objects if Riak blocks MapReduce', async () => {
+  const { address } = await openRiakLike(openRiak342)
+  const riak = await connect([address])
+  const blog = await blogOn(riak, { clock: systemClock() })
+  await blog.posts.create({ title: 'One', body: 'Text.', status: 'published' }, { by: 'ana' })
+  await blog.stop()
+  const cluster = { ...env(), ...secret, RIAK_NODES: address, LOG_LEVEL: '' }
+  const { code, output } = await runToEnd(['index', 'rebuild'], cluster)
+  expect([code, output]).toEqual([0, expect.stringContaining('1 post looked at')])
+  expect(output.match(/^.*(?:MapReduce|job).*$/gim)).toEqual([
+    'MapReduce is blocked by Riak (api_block_list), so the objects were read instead',
+  ])
+})
 
 describe('ringpost doctor', () => {
   test('--json --all reports no problems for a new blog', async () => {

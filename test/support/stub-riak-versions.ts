@@ -102,6 +102,13 @@ export const basho223: Persona = (request, forward) => {
   return isErlang
 }
 
+/** OpenRiak 3.4.2 without security, which blocks MapReduce by default. */
+export const openRiak342: Persona = (request, forward) => {
+  if (request.name !== 'RpbMapRedReq') return withVersion('3.4.2')(request, forward)
+  request.error('Security not enabled; service riak_kv_pb_mapred blocked.')
+  return true
+}
+
 /** Bitcask silently drops index entries on put. Only queries report that indexes are unsupported. */
 export const bitcask: Persona = (request) => {
   if (request.name !== 'RpbIndexReq') return false

@@ -59,6 +59,10 @@ async function runJob<T>(
         `${pluralise(jobs, 'job')}, ${pluralise(objects, 'object')}, ${pluralise(rows, 'row')}`,
     )
   }
-  if (blog.jobs.totals.length === 0) terminal.printStderr('MapReduce: no job ran')
+  if (blog.jobs.isBlocked()) {
+    terminal.printStderr(
+      'MapReduce is blocked by Riak (api_block_list), so the objects were read instead',
+    )
+  } else if (blog.jobs.totals.length === 0) terminal.printStderr('MapReduce: no job ran')
   return result
 }

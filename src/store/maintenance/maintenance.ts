@@ -76,6 +76,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
   }
   const jobs: IndexJobs = {
     totals: indexes.rowJobs.totals,
+    isBlocked: () => indexes.rowJobs.isBlocked,
     rebuild: (progress) => rebuildIndexes(indexes, createIndexRun(unpaced, progress)),
     verify: (progress) => verifyIndexes(indexes, createIndexRun(unpaced, progress)),
   }

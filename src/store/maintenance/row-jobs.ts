@@ -3,8 +3,8 @@
  * read directly.
  *
  * Erlang is tried first (Riak 3.x with our module loaded, and the embedded node), then JavaScript (Riak 2.x). If both
- * are rejected, every key is unread. A rejected language is retried later. A failed page is retried in halves, and the
- * page size recovers gradually.
+ * are rejected, or Riak blocks MapReduce, every key is unread. A rejected language is retried later. A failed page is
+ * retried in halves, and the page size recovers gradually.
  *
  * Invariant: every key is either resolved, possibly with no rows, or returned as unread. A job sees one possibly stale
  * replica, so its rows are only hints and never cause a write by themselves.
@@ -64,12 +64,18 @@ export class RowJobs {
   readonly #disabledUntilMs = new Map<JobLanguage, number>()
   #keysMax: number = limits.sweepPageKeys
   #failures = 0
+  #isBlocked = false
 
   constructor(options: Pick<StoreCore, 'riak' | 'site' | 'clock' | 'log'>) {
     this.#riak = options.riak
     this.#site = options.site
     this.#clock = options.clock
     this.#log = options.log
+  }
+
+  /** Whether Riak has blocked a job since the last one that succeeded. */
+  get isBlocked(): boolean {
+    return this.#isBlocked
   }
 
   /** Never throws because of a failed job: its keys are returned as unread. */
@@ -93,7 +99,8 @@ export class RowJobs {
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
         if (error instanceof JobRefusedError && error.reason !== 'failed') {
-          this.#disable(language, error)
+          if (error.reason === 'blocked') this.#recordBlock()
+          else this.#disable(language, error)
           waiting.unshift(part)
         } else if (part.length > jobKeysMin) {
           this.#keysMax = Math.max(jobKeysMin, Math.ceil(part.length / 2))
@@ -133,6 +140,7 @@ export class RowJobs {
     total.jobs++
     total.objects += objects
     total.rows += rows
+    this.#isBlocked = false
     this.#failures = 0
     this.#keysMax = Math.min(limits.sweepPageKeys, this.#keysMax * 2)
   }
@@ -146,6 +154,15 @@ export class RowJobs {
         error: String(error),
       })
     }
+  }
+
+  /** The block applies to every language. It is Riak's default, so it is not a warning. */
+  #recordBlock(): void {
+    const untilMs = this.#clock.monotonicMs() + limits.rejectedJobRetryMs
+    for (const language of languages) this.#disabledUntilMs.set(language, untilMs)
+    if (!this.#isBlocked)
+      this.#log.write('info', 'Riak blocks MapReduce: objects are read one by one')
+    this.#isBlocked = true
   }
 
   #disable(language: JobLanguage, error: StoreError): void {

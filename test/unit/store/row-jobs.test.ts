@@ -104,6 +104,22 @@ describe('RowJobs.page', () => {
     expect((await jobs.page(postJob, buildKeys(10))).rows).toHaveLength(10)
   })
 
+  test('reports blocked MapReduce once, without a warning, and retries every hour', async () => {
+    let isBlocked = true
+    const { jobs, submitted, log, clock } = setUp((job) =>
+      isBlocked ? new JobRefusedError('blocked', 'api_block_list') : buildRows(job),
+    )
+    for (let hour = 0; hour < 3; hour++) {
+      expect((await jobs.page(postJob, buildKeys(10))).unread).toEqual(buildKeys(10))
+      clock.advance(limits.rejectedJobRetryMs + 1)
+    }
+    expect([submitted.length, jobs.isBlocked]).toEqual([3, true])
+    expect(log.lines).toMatchObject([{ level: 'info' }])
+    isBlocked = false
+    expect((await jobs.page(postJob, buildKeys(10))).rows).toHaveLength(10)
+    expect(jobs.isBlocked).toBe(false)
+  })
+
   test('halves a page that times out, without losing or duplicating rows', async () => {
     const { jobs, submitted } = setUp((job) => (job.keys.length > 300 ? timeout() : buildRows(job)))
     const { rows, unread } = await jobs.page(postJob, buildKeys(1_000))
