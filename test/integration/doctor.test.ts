@@ -22,6 +22,7 @@ import { connect, stub, timed } from '../support/riak-client.ts'
 import {
   bitcask,
   openRiak,
+  openRiak342,
   openRiakLike,
   securityOn,
   withVersion,
@@ -318,6 +319,20 @@ describe('doctor', () => {
         what: expect.stringMatching(/runs on riak@10.0.0.2, but not on riak@127.0.0.1/) as string,
       },
     ])
+  })
+
+  test('names the MapReduce block of Riak 3.4.2, and the checks that it prevents', async () => {
+    const findings = await runChecks(await open([(await openRiakLike(openRiak342)).address]))
+    for (const [check, text] of [
+      ['jobs', 'api_block_list'],
+      ['synced-writes', 'without MapReduce'],
+      ['secondary-indexes', 'without MapReduce'],
+    ] as const) {
+      expect(filterByCheck(findings, check)).toMatchObject([
+        { state: 'note', what: expect.stringContaining(text) as string },
+      ])
+    }
+    expect(JSON.stringify(findings)).not.toContain('install-module.sh')
   })
 
   test("reports a node's clock skew, or local clock skew if all nodes agree", async () => {

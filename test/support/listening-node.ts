@@ -86,7 +86,8 @@ export async function openClusterNode(options: ClusterNodeOptions = {}): Promise
       .filter(([type]) => !without.includes(type))
       .map(([type, usual]) => [type, new Map([...usual, ...Object.entries(props[type] ?? {})])]),
   )
-  const opened = await openListeningNode({ name, clock, modules: blogModules, bucketTypes })
+  const modules = blogTenant.modules({ name, sync: true })
+  const opened = await openListeningNode({ name, clock, modules, bucketTypes })
   onTestFinished(opened.close)
   return `127.0.0.1:${opened.listener.port}`
 }

@@ -172,7 +172,8 @@ export function assessSyncOnWrite(
 ): Findings {
   const unknown = 'cannot determine whether acknowledged posts survive a power failure on all nodes'
   if (facts === 'riak 2') return [note(`${unknown} on Riak 2.x`, syncConfigAdvice)]
-  if (facts === 'no job') return [note(unknown, `check with: ${bucketTypeAdvice}`)]
+  if (facts === 'no job')
+    return [note(`${unknown} without MapReduce`, `check with: ${bucketTypeAdvice}`)]
   const unsynced = new Set(facts.flatMap(({ type, copies }) => (copies === 'all' ? [] : [type])))
   if (unsynced.size === 0) return [ok('acknowledged posts and comments are synced to disk')]
   return [

@@ -16,7 +16,8 @@ import {
   createProbeLocation,
   probeContent,
 } from './check.ts'
-import { formatNames, ok, withOutageRole, wrong, type Findings } from './finding.ts'
+import { formatNames, note, ok, withOutageRole, wrong, type Findings } from './finding.ts'
+import { isRiak2 } from './nodes.ts'
 
 interface IndexFacts {
   readonly queriedCount: number
@@ -26,8 +27,8 @@ interface IndexFacts {
   readonly setting?: string | undefined
   /** Whether a query found a new entry; undefined if that was not tried. */
   readonly isFound: boolean | undefined
-  /** Members excluded from coverage queries, if known. */
-  readonly unqueried?: readonly string[] | undefined
+  /** Members excluded from coverage queries; undefined if that was not checked. */
+  readonly unqueried?: readonly string[] | 'no job' | undefined
   readonly testSettleMs?: number | undefined
 }
 
@@ -48,6 +49,7 @@ export async function checkIndexes({
   site,
   random,
   isThorough,
+  reachable,
 }: CheckContext): Promise<Findings> {
   const results = await mapConcurrent(queriedTypes, typeConcurrency, (type) =>
     query(riak, type, site),
@@ -67,7 +69,8 @@ export async function checkIndexes({
     queriedCount: results.filter((result) => result !== 'no type').length,
     failedTypes,
     isFound: mayPut && isThorough ? await isEntryFound(riak, random) : undefined,
-    unqueried: mayPut ? await findUnqueried(riak, random) : undefined,
+    // Only refill-node.sh excludes members, and it needs Riak 3.
+    unqueried: mayPut && !isRiak2(reachable[0]) ? await findUnqueried(riak, random) : undefined,
     testSettleMs: riak.testSettleMs,
   })
 }
@@ -90,10 +93,10 @@ async function query(
   }
 }
 
-async function findUnqueried(riak: RiakKv, random: Random): Promise<readonly string[] | undefined> {
-  return (
-    await queryByJob(riak, 'unqueried', [createProbeLocation('posts', 'unqueried', random)])
-  )?.map(([member = '']) => member)
+async function findUnqueried(riak: RiakKv, random: Random): Promise<readonly string[] | 'no job'> {
+  const inputs = [createProbeLocation('posts', 'unqueried', random)]
+  const rows = await queryByJob(riak, 'unqueried', inputs)
+  return rows?.map(([member = '']) => member) ?? 'no job'
 }
 
 function isEntryFound(riak: RiakKv, random: Random): Promise<boolean> {
@@ -143,6 +146,11 @@ export function assessIndexes(facts: IndexFacts): Findings {
         ),
       ),
     ]
+  }
+  if (unqueried === 'no job') {
+    const message =
+      'cannot determine whether a node is excluded from index queries without MapReduce'
+    return [note(message, 'check with: cluster/health.sh')]
   }
   if (unqueried.length > 0) {
     const [serve, wait] =
