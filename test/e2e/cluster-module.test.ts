@@ -42,6 +42,7 @@ describe.skipIf(whyNoErlang !== undefined)(
       for (const [name, calls] of [
         ['riak_core_ring_manager', ['get_my_ring/0']],
         ['riak_core_ring', ['all_member_status/1']],
+        ['riak_core_security', ['is_enabled/0']],
         ['riak_kv_mrc_pipe', ['mapred/3']],
       ] as const) {
         const text = calls.map((call) => {
@@ -105,6 +106,19 @@ describe.skipIf(whyNoErlang !== undefined)(
       expect([code, stderr]).toEqual([0, ''])
       expect(stdout).toContain(`in ${moduleFolder}, OTP`)
       expect(install(started, '--check').code).toBe(0)
+    })
+
+    test('names the MapReduce block of Riak 3.4.2 in its last line, unless security is on', () => {
+      const blocked = {
+        ERL_AFLAGS: '-eval application:set_env(riak_kv,api_block_list,[mapreduce])',
+      }
+      expect(install(blocked)).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(
+          /\nA test job succeeded across the cluster, .* on nonode@nohost \(api_block_list\).*\n$/,
+        ) as string,
+      })
+      expect(install({ ...blocked, SECURITY: 'on' }).stdout).toMatch(/across the cluster\.\n$/)
     })
 
     test('reports a different version with --check and replaces it otherwise', () => {

@@ -1,12 +1,13 @@
 %%% @doc Mocks the parts of `riak eval' that cluster/install-module.sh uses. Each call starts a new VM with the code path
 %%%   that the node would have.
 %%%
-%%% Environment: EXPRESSION; NODE_FOLDER, which contains `etc' and `data'; MEMBERS, other nodes that are all down.
+%%% Environment: EXPRESSION; NODE_FOLDER, which contains `etc' and `data'; MEMBERS, other nodes that are all down;
+%%%   SECURITY, `on' if Riak security is enabled.
 -module(fake_riak).
 
 -export([main/0]).
-%% Mocks of riak_core_ring_manager, riak_core_ring and riak_kv_mrc_pipe.
--export([get_my_ring/0, all_member_status/1, mapred/3]).
+%% Mocks of riak_core_ring_manager, riak_core_ring, riak_core_security and riak_kv_mrc_pipe.
+-export([get_my_ring/0, all_member_status/1, is_enabled/0, mapred/3]).
 
 main() ->
     Folder = os:getenv("NODE_FOLDER"),
@@ -31,6 +32,9 @@ get_my_ring() ->
 
 all_member_status(Members) ->
     [{Member, valid} || Member <- Members].
+
+is_enabled() ->
+    os:getenv("SECURITY") =:= "on".
 
 mapred(Inputs, [{map, {modfun, Module, Function}, Arg, true}], _TimeoutMs) ->
     {ok, lists:append([Module:Function({error, notfound}, KeyData, Arg)
