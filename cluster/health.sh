@@ -4,8 +4,8 @@
 #   RIAK_ADMIN='riak admin' cluster/health.sh
 #   RIAK_ADMIN='ssh riak1 riak-admin' cluster/health.sh
 #
-# Queries one node for membership, ring and transfers. On Riak 3.x, `riak eval` also checks each member's version,
-# services, backend, disk, anti-entropy, siblings and clock. Otherwise only the queried node is checked.
+# Queries one node for membership, ring, transfers and bucket types. On Riak 3.x, `riak eval` also checks each member's
+# version, services, backend, disk, anti-entropy, siblings and clock. Otherwise only the queried node is checked.
 #
 #   RIAK_ADMIN             the command that runs riak-admin (see ask.sh)
 #   RIAK_DISK_PERCENT      warning threshold for disk usage (80)
@@ -103,6 +103,16 @@ check_transfers() {
       *) found "riak-admin transfers returned: $output" ;;
     esac
   fi
+}
+
+# bucket-types.sh and `ringpost doctor` check their properties.
+check_types() {
+  output=$(admin bucket-type list)
+  missing=
+  for type in posts revisions drafts comments slugs threads indexes media authors tokens sites counters quarantine; do
+    has_line "$output" "$type (active)" || missing="$missing $type"
+  done
+  [ -z "$missing" ] || found "bucket types are missing or inactive:$missing. Run npx ringpost riak bucket-types | cluster/bucket-types.sh"
 }
 
 nodes_expression='
@@ -274,6 +284,7 @@ check_admin
 check_members
 check_ring
 check_transfers
+check_types
 check_nodes
 if [ "$findings" -gt 0 ]; then
   echo "not healthy: $findings found"
