@@ -230,6 +230,12 @@ check_admin() {
   fail "RIAK_ADMIN='$RIAK_ADMIN' failed to run 'bucket-type list': $output"
 }
 
+# Exits if $riak_command is unknown.
+need_riak_command() {
+  [ -n "$riak_command" ] ||
+    fail "RIAK_ADMIN='$RIAK_ADMIN' does not end in 'riak admin' or 'riak-admin', so the 'riak eval' command cannot be derived from it"
+}
+
 # need_eval CODE: exits with CODE if `riak eval` is unavailable, as on Riak 2.x and embedded nodes.
 need_eval() {
   check_admin
@@ -239,8 +245,28 @@ need_eval() {
       exit "$1"
       ;;
   esac
-  [ -n "$riak_command" ] ||
-    fail "RIAK_ADMIN='$RIAK_ADMIN' does not end in 'riak admin' or 'riak-admin', so the 'riak eval' command cannot be derived from it"
+  need_riak_command
 }
+
+# Binds two Erlang functions of a node and its data folder. ReadManifests returns each partition's current manifest,
+# with its journals from newest to oldest. FindOldRestores returns the names of the backups that need repair-restore.sh:
+# up to Ringpost 0.7.0, a backup's manifests named its journals through a symlink, backup/NAME/leveled.
+# shellcheck disable=SC2034 # Used by the sourcing scripts.
+restore_expression='
+  ReadManifests = fun(At, DataDir) ->
+    Glob = fun(Pattern, Dir) -> [filename:join(Dir, F) || F <- rpc:call(At, filelib, wildcard, [Pattern, Dir], 60000)] end,
+    [begin
+       {_, Newest} = lists:max([{length(F), F} || F <- Versions]),
+       {ok, Bytes} = rpc:call(At, file, read_file, [Newest], 60000),
+       {Newest, lists:reverse(lists:sort(binary_to_term(Bytes)))}
+     end || Dir <- Glob("leveled/*/journal/journal_manifest", DataDir), [_ | _] = Versions <- [Glob("*.man", Dir)]]
+  end,
+  FindOldRestores = fun(At, DataDir) ->
+    Linked = [filename:basename(filename:dirname(L)) || L <- rpc:call(At, filelib, wildcard, ["backup/*/leveled", DataDir], 60000),
+              {ok, _} <- [rpc:call(At, file, read_link, [filename:join(DataDir, L)], 60000)]],
+    lists:usort(Linked ++ [Backup || {_, Entries} <- ReadManifests(At, DataDir), {_, Journal, _, _} <- Entries,
+      [_, "journal_files", "journal", _, "leveled", Backup, "backup" | _] <- [lists:reverse(filename:split(Journal))],
+      not lists:suffix(["backup", Backup], filename:split(DataDir))])
+  end,'
 
 parse_admin_command

@@ -5,7 +5,8 @@
 #   RIAK_ADMIN='ssh riak1 riak-admin' cluster/health.sh
 #
 # Queries one node for membership, ring, transfers and bucket types. On Riak 3.x, `riak eval` also checks each member's
-# version, services, backend, disk, anti-entropy, siblings and clock. Otherwise only the queried node is checked.
+# version, services, backend, disk, anti-entropy, siblings and clock, and whether it needs repair-restore.sh. Otherwise
+# only the queried node is checked.
 #
 #   RIAK_ADMIN             the command that runs riak-admin (see ask.sh)
 #   RIAK_DISK_PERCENT      warning threshold for disk usage (80)
@@ -116,7 +117,6 @@ check_types() {
 }
 
 nodes_expression='
-begin
   {ok, Ring} = riak_core_ring_manager:get_my_ring(),
   Ask = fun(Node) ->
     Call = fun(Mod, Fun, Args) ->
@@ -168,6 +168,7 @@ begin
     io:format("node ~s suspended ~s~n", [Node, Env(riak_kv, tictacaae_suspend, false)]),
     io:format("node ~s queried ~s~n", [Node, IsAsked]),
     io:format("node ~s synced ~s~n", [Node, Synced]),
+    [io:format("node ~s unrepaired ~ts~n", [Node, Data]) || FindOldRestores(Node, Data) =/= []],
     io:format("node ~s siblings ~p~n", [Node, Stat(node_get_fsm_siblings_100)]),
     io:format("node ~s object ~p~n", [Node, Stat(node_get_fsm_objsize_100)]),
     [io:format("node ~s ~s ~p~n", [Node, Key, Value]) || {Key, Value} <- Replicated],
@@ -225,8 +226,10 @@ check_node() {
   aae=$(node_value "$node" aae)
   echo "$node: $(node_value "$node" version), ${backend#riak_kv_}, disk ${disk:-?} % full, siblings at most ${siblings:-?} in a minute${aae:+, anti-entropy $aae}${clock:+, clock $clock ms from the queried node}"
   case $(node_value "$node" version) in
-    3.2.3 | 3.2.3[!0-9]*) found "$node runs Riak 3.2.3, where a bug in leveled restarts vnodes under load: upgrade to 3.2.4 or later, one node at a time (cluster/README.md)" ;;
+    3.2.3 | 3.2.3[!0-9]*) found "$node runs Riak 3.2.3, where a bug in leveled restarts vnodes under load: upgrade to 3.4.2, or at least 3.2.4, one node at a time (cluster/README.md)" ;;
   esac
+  unrepaired=$(node_value "$node" unrepaired)
+  [ -z "$unrepaired" ] || found "$node was restored from a backup of Ringpost 0.7.0 or earlier, whose data Riak 3.4.1 and later lose. Before any restart or upgrade, stop it and run this on its machine: cluster/repair-restore.sh --apply $(quoted "$unrepaired")"
   case $(node_value "$node" services) in
     *riak_kv*) ;;
     *) found "$node is not running riak_kv: wait for it to start, or check its log (riak admin wait-for-service riak_kv)" ;;
@@ -258,7 +261,7 @@ check_replication() {
 
 check_nodes() {
   output=
-  [ -z "$riak_command" ] || output=$(riak_eval "$nodes_expression")
+  [ -z "$riak_command" ] || output=$(riak_eval "begin $restore_expression $nodes_expression")
   together=$(printf '%s\n' "$output" | sed -n 's/^together //p')
   # The best ring of three nodes and 64 partitions has 3 %.
   remedy=

@@ -1,13 +1,12 @@
 /** Tests `cluster/install-module.sh` and the cookie check on a real Erlang VM, and the former against scripted node output. */
 
-import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { addFakeAdmin, clusterFolder, createMockCommands } from '../support/cluster-scripts.ts'
 import type { MockCommands, ScriptRun } from '../support/cluster-scripts.ts'
 import { whyNoErlang } from '../support/erlang-jobs.ts'
+import { useFakeRiak } from '../support/fake-riak-eval.ts'
 import { freshFolder } from '../support/program.ts'
 
 if (whyNoErlang !== undefined) console.log(`skipped: ${whyNoErlang}`)
@@ -31,43 +30,12 @@ describe.skipIf(whyNoErlang !== undefined)(
     const data = (): string => join(folder.path, 'node/data')
     const config = (): string => join(folder.path, 'node/etc/advanced.config')
 
-    let code: string
-
-    beforeAll(() => {
-      const compiled = freshFolder('fake-riak')
-      code = compiled.path
-      const fake = fileURLToPath(new URL('../support/erlang/fake_riak.erl', import.meta.url))
-      const sources = [fake]
-      // Generate thin wrappers with Riak's module names, so that the fake can be a single file.
-      for (const [name, calls] of [
-        ['riak_core_ring_manager', ['get_my_ring/0']],
-        ['riak_core_ring', ['all_member_status/1']],
-        ['riak_core_security', ['is_enabled/0']],
-        ['riak_kv_mrc_pipe', ['mapred/3']],
-      ] as const) {
-        const text = calls.map((call) => {
-          const [fun = '', arity = ''] = call.split('/')
-          const args = ['A', 'B', 'C'].slice(0, Number(arity)).join(', ')
-          return `${fun}(${args}) -> fake_riak:${fun}(${args}).\n`
-        })
-        const source = join(code, `${name}.erl`)
-        writeFileSync(
-          source,
-          `-module(${name}).\n-export([${calls.join(', ')}]).\n${text.join('')}`,
-        )
-        sources.push(source)
-      }
-      execFileSync('erlc', ['-o', code, ...sources])
-      return compiled.remove
-    })
+    const fakeRiak = useFakeRiak()
 
     beforeEach(() => {
       for (const path of [data(), join(folder.path, 'node/etc')])
         mkdirSync(path, { recursive: true })
-      const evaluate =
-        `EXPRESSION="$2" NODE_FOLDER='${join(folder.path, 'node')}' ` +
-        `exec erl -noshell -noinput -pa '${code}' -run fake_riak main`
-      addFakeAdmin(commands, { ...listed, ...otp25 }, evaluate)
+      addFakeAdmin(commands, { ...listed, ...otp25 }, fakeRiak(join(folder.path, 'node')))
     })
 
     const install = (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>

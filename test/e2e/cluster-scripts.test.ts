@@ -136,6 +136,7 @@ describe('cluster script usage errors', () => {
     'health',
     'install-module',
     'refill-node',
+    'repair-restore',
     'send-all',
     'wait-settled',
   ] as const

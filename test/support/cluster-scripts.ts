@@ -15,6 +15,7 @@ export type ClusterScript =
   | 'health'
   | 'install-module'
   | 'refill-node'
+  | 'repair-restore'
   | 'send-all'
   | 'wait-settled'
 

@@ -1,4 +1,4 @@
-%%% @doc Mocks the parts of `riak eval' that cluster/install-module.sh uses. Each call starts a new VM with the code path
+%%% @doc Mocks the parts of `riak eval' that the scripts in cluster/ use. Each call starts a new VM with the code path
 %%%   that the node would have.
 %%%
 %%% Environment: EXPRESSION; NODE_FOLDER, which contains `etc' and `data'; MEMBERS, other nodes that are all down;
@@ -6,14 +6,18 @@
 -module(fake_riak).
 
 -export([main/0]).
-%% Mocks of riak_core_ring_manager, riak_core_ring, riak_core_security and riak_kv_mrc_pipe.
--export([get_my_ring/0, all_member_status/1, is_enabled/0, mapred/3]).
+%% Mocks of the modules that fake-riak-eval.ts lists.
+-export([get_my_ring/0, all_member_status/1, all_owners/1, all_preflists/2, get_member_meta/3, pending_changes/1,
+         nodes/1, is_enabled/0, mapred/3, local_client/0, hotbackup/4]).
+-compile({no_auto_import, [nodes/1]}).
 
 main() ->
     Folder = os:getenv("NODE_FOLDER"),
     Etc = filename:join(Folder, "etc"),
     ok = application:set_env(riak_core, platform_etc_dir, Etc),
     ok = application:set_env(riak_core, platform_data_dir, filename:join(Folder, "data")),
+    ok = application:set_env(riak_kv, storage_backend, riak_kv_leveled_backend),
+    ok = application:set_env(leveled, data_root, filename:join([Folder, "data", "leveled"])),
     Paths = case file:consult(filename:join(Etc, "advanced.config")) of
                 {ok, [Config]} -> proplists:get_value(add_paths, proplists:get_value(riak_kv, Config));
                 {error, enoent} -> []
@@ -32,6 +36,18 @@ get_my_ring() ->
 
 all_member_status(Members) ->
     [{Member, valid} || Member <- Members].
+
+all_owners([Member | _]) -> [{0, Member}].
+all_preflists(_Ring, _Replicas) -> [].
+get_member_meta(_Ring, _Member, _Key) -> undefined.
+pending_changes(_Ring) -> [].
+nodes(riak_kv) -> [node()].
+local_client() -> {ok, client}.
+
+%% The test prepares leveled's output in the folder `hotbackup'.
+hotbackup(Path, _Replicas, _Coverage, client) ->
+    ok = filelib:ensure_dir(Path),
+    {ok, file:rename(filename:join(os:getenv("NODE_FOLDER"), "hotbackup"), Path) =:= ok}.
 
 is_enabled() ->
     os:getenv("SECURITY") =:= "on".
