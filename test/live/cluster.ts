@@ -25,6 +25,8 @@ export interface LiveCluster {
    * none.
    */
   readonly power: { readonly stop: string; readonly start: string } | string
+  /** What the restore test needs. The command also takes the backup's name as `$3`. */
+  readonly restore: { readonly command: string; readonly riakAdmin: string } | undefined
   /** Whether timings are asserted as well as printed. */
   readonly isTimed: boolean
   /** How long traffic continues after a node recovers. */

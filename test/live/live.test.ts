@@ -16,6 +16,7 @@ import { describeBlog } from './blog.ts'
 import { connectTo, forceAllReplicas, defaultToAllReplicas } from './connection.ts'
 import { describeModeration } from './moderation.ts'
 import { describeNodeOutage } from './node-loss.ts'
+import { describeRestore } from './restore.ts'
 import { describeRollingUpgrade } from './rolling-upgrade.ts'
 
 const live = inject('live')
@@ -76,4 +77,5 @@ describe(`on ${name}`, () => {
   describeModeration(live)
   describeNodeOutage(live)
   describeFullOutage(live)
+  describeRestore(live)
 })

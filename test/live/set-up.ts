@@ -130,6 +130,8 @@ async function prepare(riak: RiakKv, target: Target, names: string): Promise<Liv
   assertJobs(languages, refusals, riakAdmin)
   log(`index jobs run in: ${languages.join(', ')}`)
   for (const reason of refusals) log(`  not in ${reason.split('\n', 1)[0] ?? ''}`)
+  const command = process.env['RINGPOST_LIVE_RESTORE'] ?? ''
+  const canRestore = command !== '' && riakAdmin !== undefined && typeof power !== 'string'
   return {
     name,
     nodes,
@@ -139,6 +141,7 @@ async function prepare(riak: RiakKv, target: Target, names: string): Promise<Liv
     reaping: await reapsTombstones(riak, bucket),
     contractJobs: await hasContractJobs(riak, bucket),
     power,
+    restore: canRestore ? { command, riakAdmin } : undefined,
     isTimed: process.env['RINGPOST_LIVE_SPEED'] === '1',
     returnSeconds: returnSeconds(process.env['RINGPOST_LIVE_RETURN'] ?? ''),
   }
@@ -150,9 +153,12 @@ function returnSeconds(text: string): number {
   throw new Error(`RINGPOST_LIVE_RETURN is "${text}": expected a number of seconds`)
 }
 
-function logPlan({ names, power, members }: LiveCluster): void {
+function logPlan({ names, power, members, restore }: LiveCluster): void {
   log(`will write to buckets prefixed with ${names} and delete their keys afterwards`)
   log('will run: contract, merges, moderation, MapReduce golden table, blog end to end')
+  if (restore !== undefined) log('will run: restore of the whole cluster')
+  else
+    log('will not run: restore: it needs RINGPOST_LIVE_RESTORE, RIAK_ADMIN and the outage commands')
   if (typeof power === 'string') {
     log(`will not run: loss of one node, loss of all nodes: ${power}`)
     return
