@@ -194,14 +194,14 @@ export function assessVersions(
       findings.push(
         wrong(
           `${formatNodes(group)}: Riak ${version} lacks required features (preflists, index pagination)`,
-          'upgrade it, one node at a time: OpenRiak KV 3.2.4 or later (2.2.3 works)',
+          'upgrade it, one node at a time: OpenRiak KV 3.4.2 is recommended (2.2.3 works)',
         ),
       )
     } else if (group.some(({ hasLeveledBug }) => hasLeveledBug)) {
       findings.push(
         wrong(
           `${formatNodes(group)}: Riak ${version} has a bug in leveled that restarts vnodes under load`,
-          'upgrade to 3.2.4 or later ("Upgrade, one node at a time" in cluster/README.md)',
+          'upgrade to 3.4.2, or at least 3.2.4 ("Upgrade, one node at a time" in cluster/README.md)',
         ),
       )
     } else if (parsed[0] > 3) {
