@@ -73,13 +73,13 @@ function describeFault(fault: BucketTypeFault): string {
   return `${type}: ${property} is ${actual}, must be ${String(expected)}`
 }
 
-/** @throws if no language can run the index jobs, which a live run must test. */
+/** @throws if no language can run the index jobs, which a live run must test unless Riak blocks them. */
 export function assertJobs(
   languages: readonly string[],
   errors: readonly string[],
   riakAdmin: string | undefined,
 ): void {
-  if (languages.length > 0) return
+  if (languages.length > 0 || errors.every((error) => error.includes('api_block_list'))) return
   const advice =
     riakAdmin === undefined
       ? "run `RIAK_ADMIN='riak admin' cluster/install-module.sh`, or set RIAK_ADMIN"

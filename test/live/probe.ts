@@ -109,7 +109,7 @@ export async function hasContractJobs(riak: RiakKv, bucket: string): Promise<Cap
     return true
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    return 'the contract_jobs module is not loaded on this cluster'
+    return 'the contract_jobs module is not loaded on this cluster, or MapReduce is blocked'
   }
 }
 

@@ -128,7 +128,7 @@ async function prepare(riak: RiakKv, target: Target, names: string): Promise<Liv
   if (riakAdmin !== undefined) await installModule(riakAdmin, log)
   const { languages, refusals } = await probeJobLanguages(riak, bucket)
   assertJobs(languages, refusals, riakAdmin)
-  log(`index jobs run in: ${languages.join(', ')}`)
+  log(`index jobs run in: ${languages.join(', ') || 'no language'}`)
   for (const reason of refusals) log(`  not in ${reason.split('\n', 1)[0] ?? ''}`)
   const command = process.env['RINGPOST_LIVE_RESTORE'] ?? ''
   const canRestore = command !== '' && riakAdmin !== undefined && typeof power !== 'string'
@@ -153,9 +153,11 @@ function returnSeconds(text: string): number {
   throw new Error(`RINGPOST_LIVE_RETURN is "${text}": expected a number of seconds`)
 }
 
-function logPlan({ names, power, members, restore }: LiveCluster): void {
+function logPlan({ names, power, members, languages, restore }: LiveCluster): void {
   log(`will write to buckets prefixed with ${names} and delete their keys afterwards`)
-  log('will run: contract, merges, moderation, MapReduce golden table, blog end to end')
+  log('will run: contract, merges, moderation, blog end to end')
+  if (languages.length > 0) log('will run: MapReduce golden table')
+  else log('will not run: MapReduce golden table: Riak blocks MapReduce')
   if (restore !== undefined) log('will run: restore of the whole cluster')
   else
     log('will not run: restore: it needs RINGPOST_LIVE_RESTORE, RIAK_ADMIN and the outage commands')

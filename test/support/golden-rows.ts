@@ -47,7 +47,7 @@ export function describeGoldenTable(
   const cases = mapCases.map(({ object }, n) => ({ ...object, bucket, key: `${object.key} ${n}` }))
   const types = [...new Set(cases.map(({ type }) => type))]
 
-  describe(`MapReduce golden table on ${name}`, () => {
+  describe.skipIf(languages.length === 0)(`MapReduce golden table on ${name}`, () => {
     let cluster: GoldenCluster
     beforeAll(async () => {
       cluster = await open()
