@@ -53,6 +53,8 @@ export class NodeList {
   #unused: readonly NodePool[] = []
   /** The first probes of new members. */
   readonly #firstProbes = new Set<Promise<void>>()
+  /** The members that have never been up. */
+  readonly #newMembers = new WeakSet<NodePool>()
   #changedAtMs: number
   #reading: Promise<void> | undefined
   #timer: Timer | undefined
@@ -134,6 +136,7 @@ export class NodeList {
       if (this.#pools.some((pool) => pool.member === member)) continue
       const pool = this.#createPool(address, member)
       this.#pools = [...this.#pools, pool]
+      this.#newMembers.add(pool)
       const probe = pool.start().then(() => void this.#firstProbes.delete(probe))
       this.#firstProbes.add(probe)
     }
@@ -168,14 +171,17 @@ export class NodeList {
       this.#isUnused(pool) ? 'unused' : 'used',
     )
     for (const { name: node } of unused.filter((pool) => !this.#unused.includes(pool)))
-      this.#options.log.write('info', 'a Riak node is no longer used', { node })
+      this.#options.log.write('info', 'a Riak node is no longer used', {
+        node,
+        reason: 'it owns no partition, or has another address',
+      })
     this.#unused = unused
     this.inUse = used.some((pool) => !pool.isDown) ? used : this.#pools
     this.up = this.inUse.filter((pool) => !pool.isDown).length
     return new Set(before).symmetricDifference(new Set(this.inUse)).size > 0
   }
 
-  readonly #poolChanged = (pool: NodePool, reason: string, isFirst: boolean): void => {
+  readonly #poolChanged = (pool: NodePool, reason: string): void => {
     const { clock, log } = this.#options
     const wasOutage = this.up === 0
     const hasListChanged = this.#select()
@@ -184,8 +190,9 @@ export class NodeList {
     const event = pool.isForeignNode ? 'a Riak node was excluded' : 'a Riak node is unreachable'
     if (pool.isDown) log.write(isUsed ? 'warn' : 'debug', event, { node, reason })
     else log.write('info', 'a Riak node is reachable', { node })
-    // A change unsettles the cluster, which neither finding a member nor losing an unused node may do.
-    const isNewMember = isFirst && pool.member !== undefined
+    // A change unsettles the cluster, which neither the attempts to use a new member nor losing an unused node may do.
+    const isNewMember = this.#newMembers.has(pool)
+    if (!pool.isDown) this.#newMembers.delete(pool)
     const isChange = (isUsed && !isNewMember) || wasOutage !== (this.up === 0)
     if (isChange) {
       this.#changedAtMs = clock.monotonicMs()

@@ -179,13 +179,19 @@ describe('a server that follows the ring', () => {
     expect(await write()).toContain('a')
   })
 
-  test('reports a member that it cannot reach, and uses it once it responds', async () => {
+  test('reports a member that it cannot reach yet, and later uses it without unsettling the cluster', async () => {
     const hosts = await openHosts('a b c')
     await hosts.stop('c')
     const { riak, until } = await hosts.connect('a')
+    const { changedAtMs } = riak.health()
     expect(listNodes(riak)).toBe('a b c(down)')
     await hosts.start('c', 'a b c')
     await until(() => listNodes(riak) === 'a b c')
+    expect(riak.health().changedAtMs).toBe(changedAtMs)
+
+    await hosts.stop('c')
+    await until(() => listNodes(riak) === 'a b c(down)')
+    expect(riak.health().changedAtMs).toBeGreaterThan(changedAtMs)
   })
 
   test('prefers the address in RIAK_NODES to the one in a node’s name', async () => {
@@ -450,7 +456,7 @@ describe('the cluster checks', () => {
     const { store, list } = await examine(hosts, 'left a')
     expect(list('nodes', 'cluster', 'clocks')).toEqual([
       ...['a', 'b', 'c'].map((host) => expect.stringContaining(`ok node ${host}:8087`) as string),
-      expect.stringContaining('note left:8087 in RIAK_NODES is not used'),
+      expect.stringContaining('note left:8087 in RIAK_NODES leads to no member'),
       'ok one cluster of 3: riak@a, riak@b and riak@c; all are up',
       expect.stringContaining('ok clocks: riak@a, riak@b and riak@c'),
     ])
