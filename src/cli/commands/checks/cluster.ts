@@ -251,7 +251,7 @@ export function assessCluster(cluster: ClusterObservations): Findings {
         unreachable.length === 0
           ? `the cluster has members that RIAK_NODES does not name: ${formatNames(unnamed)}`
           : `RIAK_NODES names ${members.length - missing} of the ${members.length} members of the cluster`,
-        'they receive no requests: add them to RIAK_NODES, or let servers follow the ring ("Seeds" in docs/cluster.md)',
+        'this process does not follow the ring, so only the nodes that RIAK_NODES leads to receive requests ("When the ring is not followed" in docs/cluster.md)',
       ),
     )
   }

@@ -47,8 +47,8 @@ export function assessUnusedSeeds({ unusedSeeds = [] }: RiakHealth): Findings {
     .filter(({ isDown }) => isDown)
     .map(({ address, reason }) =>
       note(
-        `${address} in RIAK_NODES is not used, because every member has another address: ${reason}`,
-        'if it has left the cluster, replace it with a member when you next edit RIAK_NODES; to add a node, see "Grow from three nodes to five" in cluster/README.md',
+        `${address} in RIAK_NODES leads to no member, and is not used (${reason})`,
+        'this is normal for a node that has left: replace it with a member when you next edit RIAK_NODES. A new node must join first ("Grow from three nodes to five" in cluster/README.md)',
       ),
     )
 }
@@ -140,7 +140,7 @@ function adviceFor(
     return 'riak admin security enable; or RIAK_TLS=optional until you have done so'
   }
   if (/ECONNREFUSED/.test(reason)) {
-    const ifLeft = `if it has left the cluster, remove ${address} from RIAK_NODES; `
+    const ifLeft = `if it has left the cluster, replace ${address} with a member in RIAK_NODES; `
     return (
       labAdvice ??
       `nothing is listening: ${startAdvice}; ${member === undefined ? ifLeft : ''}otherwise check listener.protobuf.internal in its riak.conf`
