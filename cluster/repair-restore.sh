@@ -82,8 +82,7 @@ plan_expression='
                 {empty, [File | _]} -> {Sqn, Path, Pid, lists:last(Keys(File))};
                 _ -> J
               end || {Sqn, Path, Pid, LastKey} = J <- Closed],
-    Found = [filename:rootname(F) || Names =/= [] orelse From =/= "", Dir <- [Folder | [Backup || From =/= ""]],
-                                     F <- filelib:wildcard("*.{bak,cdb}", Dir)],
+    Found = [filename:rootname(F) || Dir <- [Folder | [Backup || From =/= ""]], F <- filelib:wildcard("*.{bak,cdb}", Dir)],
     Unlisted = [filename:join(filename:dirname(ActivePath), Name)
                 || Name <- lists:usort(Found) -- [filename:basename(Path) || {_, Path, _, _} <- Old]],
     Relist = fun(Path, {Journals, Missing}) ->
@@ -139,7 +138,7 @@ main_expression='
   Written =:= Written -- Inodes(filelib:wildcard("/proc/[0-9]*/fd/*")) orelse throw(running),
   [io:format("link ~ts~n", [filename:join([Data, "backup", Name, "leveled"])]) || Name <- Names],
   [throw(copied) || Name <- Names, {error, einval} <- [file:read_link(filename:join([Data, "backup", Name, "leveled"]))]],
-  Plans = [{Manifest, Old, Plan(Read)} || {Manifest, Old} = Read <- ReadManifests(node(), Data)],
+  Plans = [{Manifest, Old, Plan(Read)} || Names =/= [] orelse From =/= "", {Manifest, Old} = Read <- ReadManifests(node(), Data)],
   [begin
      [io:format("manifest ~ts~n", [Manifest]) || New =/= Old],
      [io:format("journal ~ts~n", [File]) || {File, _} <- PutBack],

@@ -175,9 +175,9 @@ describe.skipIf(whyNoErlang !== undefined)('restoring a backup', () => {
     expect(read(partition())['3_b.bak']).toEqual(b)
   })
 
-  test('it leaves a node alone that was never restored, even in a folder called backup', () => {
+  test('it leaves any other node alone, even with an empty journal or in a folder called backup', () => {
     data = join(folder.path, 'backup/riak')
-    const files = { '2.man': manifest(partition(), listed), ...restored, '0_x.bak': empty }
+    const files = { '2.man': manifest(partition(), listed), ...restored, '1_a.cdb': empty }
     write(partition(), files)
     expect(repair('--apply')).toEqual({ code: 0, stdout: `${data} needs no repair.\n`, stderr: '' })
     expect(read(partition())).toEqual(files)
