@@ -292,7 +292,7 @@ describe('an address that is not verified', () => {
   })
 })
 
-describe('a seed that is not a node’s own address', () => {
+describe('a proxy as the seed', () => {
   test.for([
     ['a load balancer or tunnel', ['balancer'], ['a']],
     ['a name with several nodes’ addresses', ['a', 'b'], ['a']],
@@ -310,7 +310,7 @@ describe('a seed that is not a node’s own address', () => {
     expect([listNodes(riak), warnings(), hosts.file.bytes]).toEqual(['front', [], undefined])
   })
 
-  test('ends the following if it seemed to be one, and then responds as another node', async () => {
+  test('is recognised when it later responds as another node, and the members are dropped', async () => {
     const hosts = await openHosts('a b c')
     const { riak, until } = await hosts.connect('a')
     setRing(hosts.node('a'), 'b', 'a b c')
@@ -318,7 +318,7 @@ describe('a seed that is not a node’s own address', () => {
     await until(() => listNodes(riak) === 'a')
   })
 
-  test('may have an IPv6 address besides the node’s own', async () => {
+  test('is not assumed merely because its name has an IPv6 address too', async () => {
     const hosts = await openHosts('a b')
     hosts.dns.set('a', ['10.0.0.1']).set('front', ['fd00::1', '10.0.0.1'])
     await hosts.start('front', 'a b', 'a')
