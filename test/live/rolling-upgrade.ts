@@ -17,8 +17,8 @@ import type { LiveCluster } from './cluster.ts'
 import { Server, type Post } from './mixed-servers.ts'
 import { eventually, scenarios } from './upgrade-scenarios.ts'
 
-/** 0.6.0. Only the previous release may run beside the current one. */
-const previousRelease = '4fe73a48'
+/** 0.7.0. Only the previous release may run beside the current one. */
+const previousRelease = '0d24a2f2'
 const release = process.env['RINGPOST_LIVE_OLD'] ?? previousRelease
 
 function assertInHistory(): void {
