@@ -44,7 +44,8 @@ describe(`on ${name}`, () => {
       reaping: live.reaping,
       settingTypes: "the cluster's bucket types must not be modified",
       jobs: live.contractJobs,
-      javascriptOff: live.languages.includes('javascript') ? 'this cluster runs JavaScript' : true,
+      javascriptOff:
+        live.languages.join() === 'erlang' || 'this cluster runs JavaScript, or no jobs',
       counters: true,
     },
     open: async () => {
