@@ -89,12 +89,17 @@ test.each([
   'A ticket costs {$30|$35|$40}.[| 12 seats are left.]',
   '[Soup is served all day. |]{12|8|9} seats are left.',
   '- Take plan [B|C]. It costs {5|6|7}. Ask for [Ann|Bob]. She knows.',
+  'Tickets cost {100|150|200} euros… Dogs are [welcome|banned].',
+  'Tickets cost {100|150|200} euros. iPhones are [welcome|banned].',
+  'Tickets cost {100|150|200} euros.[^1] Dogs are [welcome|banned].',
+  'It costs {5|6|7} euros [at the pier.](https://example.com/pier) Dogs are [welcome|banned].',
+  'Sie sagte: „Es kostet {100|150|200} Euro.“ Hunde sind [erlaubt|verboten].',
   '> We open at [8|7].\n> A ticket for the ferry costs {$30|$35|$40}.',
 ])('either choice keeps the edit of a neighbouring sentence in "%s"', (pattern) => {
   const write = (disputed: number, isEdited: boolean): string =>
     pattern
       .replace(/\{(.*?)\}/g, (_, all: string) => all.split('|')[disputed]!)
-      .replace(/\[(.*?)\|(.*?)\]/g, isEdited ? '$2' : '$1')
+      .replace(/\[([^[\]]*)\|(.*?)\]/g, isEdited ? '$2' : '$1')
   for (const editor of sides) {
     const versions = {
       base: write(0, false),
@@ -105,7 +110,22 @@ test.each([
   }
 })
 
+test('either choice keeps the edits that the two authors made on each side of "at 9."', () => {
+  const write = (price: number, hour: number, verb: string): string =>
+    `A ticket costs ${price} euros. We open at ${hour}. ${verb} a coat.`
+  const choices = mergeChoices({
+    base: write(100, 9, 'Bring'),
+    earlier: write(150, 10, 'Bring'),
+    later: write(200, 9, 'Please bring'),
+  })
+  expect(choices).toEqual({
+    earlier: write(150, 10, 'Please bring'),
+    later: write(200, 10, 'Please bring'),
+  })
+})
+
 test.each([
+  ['Wir fahren am 3. März ab.', 'Wir fahren am 4. März ab.', 'Wir fahren am 3. April ab.'],
   ['Wir fahren am 3. März ab.', 'Wir fahren am 4. April ab.', 'Wir fahren am 5. März ab.'],
   ['Wir fahren am 3. März ab.', 'Wir fahren am Montag.', 'Wir fahren am 5. März ab.'],
   ['Wir fahren am 3. 5. 2026.', 'Wir fahren am 4. 6. 2026.', 'Wir fahren am 7. 5. 2026.'],
