@@ -29,6 +29,13 @@ export function attributeBody(doc: Y.Doc, { base, changes }: Content): Attribute
   return { text: changes.body, sources }
 }
 
+/** The text without unsaved insertions. */
+export const omitInsertions = ({ text, sources }: AttributedText): string =>
+  text
+    .split('')
+    .filter((_, at) => sources[at] !== undefined)
+    .join('')
+
 /** Removes the field entries and writers that `version` includes, after that version has been saved. */
 export function forgetChanges(doc: Y.Doc, version: string): void {
   const vector = parseVersion(version)?.vector ?? new Map<number, number>()

@@ -65,6 +65,40 @@ describe.each<[string, () => Promise<unknown>]>([
   })
 })
 
+describe('a form without its document, from before a save,', () => {
+  async function submit(name: string, anns: string, bens: string, writers?: readonly string[]) {
+    ben.set(name, bens)
+    await deliverBensSave()
+    const edit = { changes: { [name]: anns, zone: 'UTC' }, basedOn: [post.revision], writers }
+    await servers.blog().workingCopies.merge(postId, 'ann', edit)
+    return (await servers.openTab('ann')).fields()[name]
+  }
+
+  test.each([
+    ['tags', 'farm, old, Ann', 'ben, farm', 'Ann, ben, farm', 0],
+    ['aliases', '/ann', '/ben', '/ann\n/ben', 0],
+    ['summary', 'Same', 'Same', 'Same', 0],
+    ['summary', 'By Ann', 'By Ben', 'By Ben', 1],
+    ['author', 'Ann A.', 'Ben B.', 'Ben B.', 1],
+    ['at', '2031-05-11T09:00', '2031-06-01T09:00', '2031-06-01T09:00', 1],
+  ])('merges %s %j and %j into %j', async (name, anns, bens, merged, overlaps) => {
+    expect(await submit(name, anns, bens)).toBe(merged)
+    const snapshots = await servers.readOffers('ann')
+    expect(snapshots.map((snapshot) => snapshot[name])).toEqual(Array(overlaps).fill(anns))
+  })
+
+  test.each([
+    ['tags', 'farm, old, Ann', 'ben, farm', 'Ann, ben, farm'],
+    ['summary', 'By Ann', 'By Ben', 'By Ann'],
+  ])(
+    'that is restored as a snapshot merges %s %j and %j into %j',
+    async (name, anns, bens, merged) => {
+      expect(await submit(name, anns, bens, ['ann'])).toBe(merged)
+      expect(await servers.readOffers('ann')).toEqual([])
+    },
+  )
+})
+
 test('an unsaved postponement wins over an earlier date from the API', async () => {
   ann.set('at', '2031-06-01T09:00')
   await ann.sync()

@@ -298,8 +298,8 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
       },
       async setTags(actor) {
         await actor.execute(actor.track(post.tagWrites), (blog) =>
-          blog.workingCopies.setTags(post.id, administrator, (unsaved = '') => {
-            for (const word of findMarkers(unsaved))
+          blog.workingCopies.setTags(post.id, administrator, (current) => {
+            for (const word of findMarkers(current))
               if (word !== actor.word) post.replacedTags.add(word)
             return actor.word
           }),
