@@ -26,6 +26,23 @@ test('concurrent posts are rendered one per event loop turn', async () => {
   }
 })
 
+test('concurrent anonymous readers share the renders of a body with hidden parts', async () => {
+  let renders = 0
+  const afterTurn = (task: () => void): void => {
+    renders++
+    queueMicrotask(task)
+  }
+  const posts = createRenderedPosts({
+    clock: { ...fakeClock(), afterTurn },
+    log: { write: () => undefined },
+    blog: { media: { beginning: findNothing, open: findNothing } },
+  })
+  const read = () => posts.publicMarkdown({ body: 'A <!-- b -->' })
+  expect(await Promise.all([read(), read(), read()])).toEqual(['A', 'A', 'A'])
+  // The source, and the Markdown without the comment.
+  expect(renders).toBe(2)
+})
+
 test('a merge that changes without a new revision or length is rendered again', async () => {
   const posts = createRenderedPosts({
     clock: { ...fakeClock(), afterTurn: queueMicrotask },
