@@ -5,17 +5,23 @@ import { Tokenizer, type MarkedExtension } from 'marked'
 import { findHiddenHtml, removeHiddenHtml } from '../syntax/hidden-html.ts'
 import { normaliseLabel } from '../syntax/hidden-parts.ts'
 import { keepImages, unwrapNoscript } from '../syntax/lazy-images.ts'
+import type { MathPlaceholders } from './math/placeholders.ts'
 
 /** The label of `[label]`, `[label][]` or `[text][label]`. */
 const lastLabel = /\[((?:\\.|[^[\]\\])+)\](?:\[\])?$/s
 
 export class HiddenPartTracker {
+  readonly #formulas: MathPlaceholders
   #hasHiddenHtml = false
   /** A set, because marked reads some quotes twice. */
   readonly #definitions = new Set<string>()
   readonly #usedLabels = new Set<string>()
   /** For each open MDX component, whether it is hidden. */
   readonly #components: boolean[] = []
+
+  constructor(formulas: MathPlaceholders) {
+    this.#formulas = formulas
+  }
 
   /** Records link definitions and their uses. Register it first, so that it runs after the other block extensions. */
   get extension(): MarkedExtension {
@@ -52,11 +58,16 @@ export class HiddenPartTracker {
     const parts = findHiddenHtml(html)
     this.#hasHiddenHtml ||= parts.length > 0
     if (parts.length === 0) return html
-    // Of a `<noscript>`, only the images that it does not hide itself are public.
-    const visible = removeHiddenHtml(html, parts, ({ start, contentStart, contentEnd }) =>
-      /^<noscript/i.test(html.slice(start, contentStart))
-        ? keepImages(removeHiddenHtml(html.slice(contentStart, contentEnd)))
-        : '',
+    const visible = removeHiddenHtml(
+      html,
+      parts,
+      ({ kind, start, end, contentStart, contentEnd }) => {
+        if (kind === 'hidden') return this.#formulas.keepMacros(html.slice(start, end))
+        // Of a `<noscript>`, only the images that it does not hide itself are public.
+        return kind === 'dropped' && /^<noscript/i.test(html.slice(start, contentStart))
+          ? keepImages(removeHiddenHtml(html.slice(contentStart, contentEnd)))
+          : ''
+      },
     )
     return unwrapNoscript(visible)
   }

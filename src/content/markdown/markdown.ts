@@ -11,6 +11,8 @@ import { Marked } from 'marked'
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
 import { separator } from '../syntax/hidden-html.ts'
+import { removeHiddenParts } from '../syntax/hidden-parts.ts'
+import { definesMacro } from '../syntax/tex.ts'
 import { limits } from '../../common/limits.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
 import type { Rendering, RenderWarning } from '../syntax/render-result.ts'
@@ -64,7 +66,7 @@ export function renderPost(
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
   const markdown = escapeFormulas(formulas.extract(math))
-  const hidden = new HiddenPartTracker()
+  const hidden = new HiddenPartTracker(formulas)
   const syntax = [...ifUsed(markdown, /\]:/, hidden.extension), ...postSyntax(markdown, footnotes)]
   const marked = new Marked(postRenderers, ...syntax, {
     extensions: [
@@ -116,13 +118,16 @@ export function renderPost(
   const complete = formulas.render(repairFragmentLinks(legacyIds.addTo(safe)))
   for (const error of formulas.errors)
     warn({ kind: 'formula', source: error.source, reason: error.message })
-  const hasHiddenParts = footnotes.hasUnused() || hidden.wasFound() || hasDroppedFallback(html)
+  const wasFound = footnotes.hasUnused() || hidden.wasFound() || hasDroppedFallback(html)
+  // marked discards some text before the tracker can see it, such as the excess cells of a table row.
+  // defence: hidden-in-discarded-text
+  const hasHiddenParts = wasFound || removeHiddenParts(source) !== source
   return { html: complete, warnings: [...warnings.values()], hasHiddenParts }
 }
 
 /** As `isHeavy`. With TeX macros, even a short post can use up the whole math budget. */
 export function isHeavyPost(source: string): boolean {
-  return isHeavy(source) || /\\(?:[gex]?def|(?:future)?let|[a-z]{3,7}command)\b/.test(source)
+  return isHeavy(source) || definesMacro(source)
 }
 
 /** Whether rendering may be slow. marked is quadratic in delimiters: 60 kB of `*a_` takes half a minute. */

@@ -5,6 +5,7 @@ import { Tokenizer, type MarkedExtension, type Tokens } from 'marked'
 import { upperFirst, escapeHtml, unescapeHtml } from '../../common/encoding/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
 import { matchesOutsideCode } from '../syntax/fences.ts'
+import { toShownText } from '../syntax/hidden-parts.ts'
 import { isListNumbering } from '../syntax/list-numbers.ts'
 import { blockAttributes } from './attribute-lists.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
@@ -33,6 +34,11 @@ export const postRenderers: MarkedExtension = {
   gfm: true,
   renderer: {
     code: renderPostCode,
+    image(image) {
+      const text = readAlt(image)
+      const tokens = [{ type: 'text', raw: text, text }]
+      return text !== image.text && this.parser.parseInline([{ ...image, text, tokens }])
+    },
     table(token) {
       const cell = (tableCell: Tokens.TableCell): string => {
         const content = this.parser.parseInline(tableCell.tokens)
@@ -166,8 +172,15 @@ function renderGallery(images: readonly LinkedImage[]): string {
   return `<div class="gallery">\n${images.map(renderFigure).join('\n')}\n</div>\n`
 }
 
-function renderFigure({ image: { href, text, title }, link }: LinkedImage): string {
-  const img = `<img src="${escapeHtml(href)}" alt="${escapeHtml(unescapeHtml(text))}">`
+/** An attribute has no elements or comments, so they would become its text. */
+function readAlt({ text }: Tokens.Image): string {
+  // defence: hidden-in-alt
+  return text.includes('<') ? toShownText(text) : text
+}
+
+function renderFigure({ image, link }: LinkedImage): string {
+  const { href, title } = image
+  const img = `<img src="${escapeHtml(href)}" alt="${escapeHtml(unescapeHtml(readAlt(image)))}">`
   const linked = link === undefined ? img : `<a href="${escapeHtml(link.href)}">${img}</a>`
   const label = title == null || title === '' ? '' : `<figcaption>${escapeHtml(title)}</figcaption>`
   return `<figure>${linked}${label}</figure>`

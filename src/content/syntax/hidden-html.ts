@@ -16,13 +16,21 @@ import {
 
 export type Attributes = Readonly<Record<string, string>>
 
-const hidingStyle = /(?:^|;)\s{0,99}(?:display\s*:\s*none|visibility\s*:\s*hidden)\b/i
+const displayNone = /(?:^|;)\s{0,99}display\s*:\s*none\b/i
+const visibilityHidden = /(?:^|;)\s{0,99}visibility\s*:\s*hidden\b/i
 
-/** Sites hide the whole document while it loads, and readers can reveal `hidden="until-found"`. */
-export function isHiddenElement(name: string, { hidden, style = '' }: Attributes): boolean {
-  if (name === 'html' || name === 'body') return false
+export const isPlayer = (name: string): boolean => name === 'video' || name === 'audio'
+
+/**
+ * What readers could reach is not hidden. They can open a tab panel and reveal `hidden="until-found"`. Sites hide the
+ * whole document while it loads, and WordPress makes a player invisible until its script has styled it.
+ */
+export function isHiddenElement(name: string, attributes: Attributes): boolean {
+  const { hidden, style = '', role, controls } = attributes
+  if (name === 'html' || name === 'body' || role === 'tabpanel') return false
   return (
-    hidingStyle.test(style) ||
+    displayNone.test(style) ||
+    (visibilityHidden.test(style) && !(isPlayer(name) && controls !== undefined)) ||
     (hidden !== undefined && !/^(?:until-found|\{false\})$/i.test(hidden))
   )
 }
@@ -143,13 +151,16 @@ export function parseAttributes(text: string): Attributes {
   return Object.fromEntries(entries.reverse()) as Attributes
 }
 
-function classify({ name, attributes }: Token): HiddenHtml['kind'] | undefined {
+function classify({ name, attributes, match }: Token): HiddenHtml['kind'] | undefined {
   if (name === '') return 'comment'
   const parsed = hidingAttribute.test(attributes) ? parseAttributes(attributes) : {}
   const isKatex = name === 'span' && katexHtmlClass.test(parsed['class'] ?? '')
   if (isKatex || isHiddenElement(name, parsed)) return 'hidden'
   if (droppedTags.has(name)) return 'dropped'
-  return name === 'video' || name === 'audio' ? 'fallback' : undefined
+  if (!isPlayer(name)) return undefined
+  if (match !== undefined) return 'fallback'
+  // Without a closing tag, an invisible player cannot be separated from its fallback text.
+  return visibilityHidden.test(parsed['style'] ?? '') ? 'hidden' : undefined
 }
 
 /** As in a browser, an unclosed element ends with its parent, or where a tag implies its end. */
@@ -168,7 +179,7 @@ function findImpliedEnd(tokens: readonly Token[], index: number, limit: number):
   }
 }
 
-/** The content of a closed player, except for its sources and tracks. */
+/** The content of a closed player, except for the sources and tracks that are not hidden. */
 function* findFallbacks(
   html: string,
   tokens: readonly Token[],
@@ -176,8 +187,15 @@ function* findFallbacks(
 ): Generator<HiddenHtml> {
   const last = tokens[index]?.match ?? index
   let from = tokens[index]?.end ?? 0
-  for (const [at, { name, start: to, end: next }] of tokens.slice(index + 1, last + 1).entries()) {
-    if (name !== 'source' && name !== 'track' && index + 1 + at < last) continue
+  let hiddenUntil = index
+  for (const [offset, token] of tokens.slice(index + 1, last + 1).entries()) {
+    const { name, start: to, end: next } = token
+    const at = index + 1 + offset
+    if (!token.isClosing && classify(token) !== undefined)
+      hiddenUntil = Math.max(hiddenUntil, token.match ?? last)
+    // defence: hidden-sources
+    const isShown = at > hiddenUntil
+    if (at < last && !(isShown && (name === 'source' || name === 'track'))) continue
     const content = html.slice(from, to)
     const [start, end] = [to - content.trimStart().length, from + content.trimEnd().length]
     if (start < end && content.trim() !== separator)
@@ -202,7 +220,7 @@ export function findHiddenHtml(
     const { name, start, end: contentStart } = token
     const kind = start < from || token.isClosing ? undefined : classify(token)
     const closing = tokens[token.match ?? -1]
-    if (kind === undefined || (kind === 'fallback' && closing === undefined)) continue
+    if (kind === undefined) continue
     const end = closing?.end ?? findImpliedEnd(tokens, index, findLimit(start, name))
     const contentEnd = Math.max(contentStart, closing?.start ?? end)
     from = Math.max(end, contentEnd)
@@ -217,7 +235,7 @@ export function findHiddenHtml(
  * Removes hidden parts from rendered HTML. Dropped elements keep their tags, so that the sanitiser reports them. The
  * result is not safe yet.
  *
- * @param keep - returns what remains of a dropped element's content.
+ * @param keep - returns what remains of a part's content.
  */
 export function removeHiddenHtml(
   html: string,
@@ -226,10 +244,11 @@ export function removeHiddenHtml(
 ): string {
   if (parts.length === 0) return html
   // The separator keeps the neighbours from joining into a tag.
-  const edits = parts.map((part): Edit =>
-    part.kind === 'dropped'
-      ? [part.contentStart, part.contentEnd, keep?.(part) ?? '']
-      : [part.start, part.end, separator],
-  )
+  const edits = parts.map((part): Edit => {
+    const kept = keep?.(part) ?? ''
+    return part.kind === 'dropped'
+      ? [part.contentStart, part.contentEnd, kept]
+      : [part.start, part.end, kept === '' ? separator : separator + kept + separator]
+  })
   return applyEdits(html, edits).replace(/<p>(?:<!-- -->\s*)+<\/p>\n?/g, '')
 }

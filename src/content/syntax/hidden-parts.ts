@@ -218,3 +218,7 @@ export function removeHiddenParts(markdown: string): string {
   // A hidden element may hold the only reference to a footnote, and a footnote the only reference to a link.
   return removeUnusedLinks(removeUnusedFootnotes(removeHtml(markdown)))
 }
+
+/** As `removeHiddenParts`, for Markdown that becomes plain text, in which a separator would show. */
+export const toShownText = (markdown: string): string =>
+  removeHiddenParts(markdown).replaceAll(separator, '')

@@ -1,5 +1,6 @@
 /** Finds TeX formulas in Markdown, in linear time. Code, URLs, prices, variables and regexes are not formulas. */
 
+import { replaceEnclosed } from './fences.ts'
 import { codeRanges, isInside, type Range } from './markdown-code.ts'
 
 export interface Formula {
@@ -11,6 +12,18 @@ export interface Formula {
 }
 
 export const formulaCharsMax = 10_000
+
+export const definesMacro = (tex: string): boolean =>
+  /\\(?:[gex]?def|(?:future)?let|[a-z]{3,7}command|DeclareMathOperator)\b/.test(tex)
+
+/** Removes the comments and elements in which TeX is not a formula. */
+export const removeTexLiterals = (html: string): string =>
+  replaceEnclosed(
+    html,
+    /<!--|<(pre|code|kbd|samp|script|noscript|style|template|textarea)(?=[\s>])/gi,
+    ([, name]) => (name === undefined ? '-->' : `</${name}>`),
+    () => ' ',
+  )
 
 const environments =
   '(?:equation|align|alignat|aligned|eqnarray|gather|gathered|multline|displaymath|split|cases|array|[pbBvV]?matrix|CD)'

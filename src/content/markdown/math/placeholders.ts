@@ -5,7 +5,7 @@
  */
 
 import { sha256 } from '../../../common/encoding/ids.ts'
-import { findFormulas } from '../../syntax/tex.ts'
+import { definesMacro, findFormulas, removeTexLiterals } from '../../syntax/tex.ts'
 import { escapeHtml } from '../../../common/encoding/text.ts'
 import { renderFormulas, type TexInput } from './render-tex.ts'
 
@@ -55,12 +55,27 @@ export class MathPlaceholders {
     return placeholder
   }
 
+  /**
+   * @param html - a hidden element.
+   * @returns placeholders that apply its macros and show nothing.
+   */
+  keepMacros(html: string): string {
+    if (this.#prefix === undefined) return ''
+    const text = removeTexLiterals(html).replace(/<[^<>]*>/g, ' ')
+    return (text.match(new RegExp(`${this.#prefix}\\d+x`, 'g')) ?? [])
+      .flatMap((placeholder) => this.#formulas.get(placeholder) ?? [])
+      .filter(({ tex }) => definesMacro(tex))
+      .map((formula) => this.add({ ...formula, isHidden: true }))
+      .join('')
+  }
+
   /** Replaces placeholders with their escaped source. */
   restore(html: string): string {
     if (this.#prefix === undefined) return html
-    return html.replace(new RegExp(`${this.#prefix}\\d+x`, 'g'), (placeholder) =>
-      escapeHtml(this.#formulas.get(placeholder)?.source ?? ''),
-    )
+    return html.replace(new RegExp(`${this.#prefix}\\d+x`, 'g'), (placeholder) => {
+      const { source = '', isHidden } = this.#formulas.get(placeholder) ?? {}
+      return isHidden ? '' : escapeHtml(source)
+    })
   }
 
   /**
@@ -70,12 +85,18 @@ export class MathPlaceholders {
   render(html: string): string {
     if (this.#prefix === undefined) return html
     const parts = html
+      // A paragraph that has only hidden formulas would be left empty.
+      .replace(new RegExp(`<p>((?:${this.#prefix}\\d+x\\s*)+)</p>`, 'g'), (all, content: string) =>
+        this.restore(content).trim() === '' ? content : all,
+      )
       .replace(/<(pre|code|kbd|samp)[ >].*?<\/\1>|<[^>]*>/gs, (literal) => this.restore(literal))
       .split(new RegExp(`(${this.#prefix}\\d+x)`))
     const results = renderFormulas(parts.flatMap((part) => this.#formulas.get(part) ?? []))
     const rendered = parts.map((part) => {
       const formula = this.#formulas.get(part)
       if (formula === undefined) return part
+      // defence: hidden-macros
+      if (formula.isHidden) return ''
       const result = results.get(formula) ?? ''
       if (typeof result === 'string') return result
       const message = result.message

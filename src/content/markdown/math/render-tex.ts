@@ -13,6 +13,8 @@ import { TexBudget } from './tex-budget.ts'
 export interface TexInput {
   readonly tex: string
   readonly isDisplay: boolean
+  /** Only its macros apply. It has no HTML and takes no equation number. */
+  readonly isHidden?: true
 }
 
 /** An inline formula with more characters may not fit a phone, so it scrolls. */
@@ -48,14 +50,14 @@ function createParser(equations: Equations): (formula: TexInput) => MathNode {
   // Read-only, so that a formula cannot remove the limits by redefining it.
   Object.defineProperty(macros, '\\@prepare', { value: prepare })
 
-  return ({ tex, isDisplay }) => {
+  return ({ tex, isDisplay, isHidden }) => {
     if (tex.length > formulaCharsMax) throw new Error('The formula is too long.')
     const source = replaceEnvironments(replaceRawArguments(tex))
     // MathML Core has no line breaks outside tables.
     hasRows = isDisplay && tex.includes('\\\\')
     const body = hasRows ? `\\begin{gathered}${source}\n\\end{gathered}` : source
     const { children = [] } = parseTex(`\\@prepare ${body}`, isDisplay, macros)
-    const content = { type: 'mrow', children }
+    const content = { type: 'mrow', children: isHidden ? [] : children }
     equations.number(content)
     adjustColours(content)
     return content

@@ -13,6 +13,8 @@ import { readableText } from '../../../../src/search/text/readable-text.ts'
 const toPublic = (source: string): Promise<string> =>
   toPublicMarkdown(source, (text) => Promise.resolve(renderPost(text)))
 
+const player = '<audio controls style="visibility: hidden" src="https://a.example/a.mp3">'
+
 describe('hidden parts leave the Markdown, the page and the search text', () => {
   test.each([
     ['A\n\n<!-- SECRET -->\n\nB\n', 'A\n\nB\n'],
@@ -41,6 +43,21 @@ describe('hidden parts leave the Markdown, the page and the search text', () => 
     ['## A <span hidden>SECRET</span>', '## A'],
     ['<ul><li hidden>SECRET<ul><li>SECRET</ul><li>A</ul>', '<ul><li>A</ul>'],
     ['A <img hidden src="/SECRET.png">', 'A'],
+    ['| a |\n|-|\n| b | <!-- SECRET -->\n| c |', '| a |\n|-|\n| b |\n| c |'],
+    ['<div hidden><div role="tabpanel">SECRET</div></div>\n\nA', 'A'],
+    ['<p role="tabpanel" hidden>A<b hidden>SECRET</b></p>', '<p role="tabpanel" hidden>A</p>'],
+    ['<p role="tab" hidden>SECRET</p>\n\nA', 'A'],
+    ['A <b controls style="visibility: hidden">SECRET</b>', 'A'],
+    ...[
+      'style="visibility: hidden"',
+      'controls hidden style="visibility: hidden"',
+      'controls style="visibility: hidden; display: none"',
+    ].map((hiding) => [`A <audio ${hiding} src="https://a.example/SECRET.mp3"></audio>`, 'A']),
+    [`A ${player}SECRET`, 'A'],
+    [`${player}SECRET</audio>`, `${player}<!-- --></audio>`],
+    ...['<source hidden src="/SECRET.mp3">', '<b hidden><source src="/SECRET.mp3"></b>'].map(
+      (source) => [`${player}${source}</audio>`, `${player}<!-- --></audio>`],
+    ),
     ['<meta style="display: none" content="SECRET">\n\nA', 'A'],
     ['<link hidden href="/SECRET">\n\nA', 'A'],
     ['<iframe hidden src="/SECRET"><a href="/SECRET">SECRET</a></iframe>\n\nA', 'A'],
@@ -90,6 +107,50 @@ test.each([
   const body = await toPublic(source)
   expect(body).toBe(renderPostMarkdown(source))
   expect(body).not.toContain('SECRET')
+})
+
+test.each([
+  ['<div role="tabpanel" hidden="">yarn add</div>', 'yarn add'],
+  ['<div role="tabpanel" style="display: none">\n\n*yarn add*\n\n</div>', '<em>yarn add</em>'],
+  [`${player}</audio>`, '<audio src="https://a.example/a.mp3" controls'],
+])('readers could reach %j, so it is shown', async (source, html) => {
+  expect(renderPostMarkdown(source)).toContain(html)
+  expect(await toPublic(source)).toBe(source)
+})
+
+describe('TeX macros in a hidden element', () => {
+  const macro = String.raw`$$\newcommand{\Real}{\mathbb{R}} \def\unused{SECRET} SECRET$$`
+  const use = String.raw`Let $$x \in \Real$$.`
+  const alone = renderPostMarkdown(`${macro}\n\n${use}`).replace(/^.*\n/, '')
+
+  test.each([
+    `<div style="display:none">\n${macro}\n</div>`,
+    `<div hidden>\n\nSECRET $$SECRET^2$$\n\n${macro}\n\n</div>`,
+    `<div hidden>\n\n\`\`\`math\n${macro.slice(2, -2)}\n\`\`\`\n\n</div>`,
+    `<span hidden><b hidden>${macro}</b></span>`,
+  ])('apply and show nothing: %j', async (preamble) => {
+    const source = `${preamble}\n\n${use}`
+    const { html, warnings } = renderPost(source)
+    expect(html).toContain('ℝ')
+    expect([html.trim(), warnings]).toEqual([alone.trim(), []])
+    expect(await toPublic(source)).toBe(html)
+    expect(readableText(source)).not.toMatch(/secret/i)
+  })
+
+  test.each([
+    `<!-- ${macro} -->\n\n${use}`,
+    `<div hidden><!-- ${macro} --><code>${macro}</code></div>\n\n${use}`,
+    `${use}\n\n<div hidden>${macro}</div>`,
+  ])('do not apply from a comment, from code or backwards: %j', (source) => {
+    expect(renderPostMarkdown(source)).not.toMatch(/ℝ|SECRET/)
+  })
+
+  test('change no heading id or equation number, and an invalid one is not shown', () => {
+    const equation = String.raw`$$\begin{equation}\def\a{1} x\end{equation}$$`
+    const write = (hidden: string): string => `## A${hidden}\n\n${equation}`
+    const hidden = String.raw`<span hidden>${equation} $$\def\a{SECRET$$</span>`
+    expect(renderPostMarkdown(write(hidden))).toBe(renderPostMarkdown(write('')))
+  })
 })
 
 test('a reader’s comment shows all of its text, so its source hides nothing', () => {
