@@ -1,6 +1,6 @@
 /**
  * Removes the elements that the old site hid. Conversion drops `hidden` and `style`, so they would become visible.
- * Runs in linear time.
+ * Only their TeX macros remain, still hidden. Runs in linear time.
  */
 
 import { oneLine } from '../../../common/encoding/text.ts'
@@ -8,10 +8,15 @@ import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
 import { isHiddenElement } from '../../../content/syntax/hidden-html.ts'
 import { voidNames } from '../../../content/syntax/html-elements.ts'
 import { isInside } from '../../../content/syntax/markdown-code.ts'
+import { removeTexLiterals } from '../../../content/syntax/tex.ts'
 import { literalRanges } from '../text/literals.ts'
 import { findings, type Note } from '../text/notes.ts'
 import { truncate } from '../text/plain-text.ts'
-import { blockNames, flattenElements, htmlToLine, parseHtml } from './html-tree.ts'
+import { escapeText } from './escape-html.ts'
+import { hideMacros, splitMacros } from './hidden-macros.ts'
+import { blockNames, flattenElements, htmlToLine, parseHtml, rawText } from './html-tree.ts'
+
+type Syntax = 'html' | 'markdown'
 
 interface ElementRange {
   readonly name: string
@@ -27,11 +32,7 @@ const tagOrComment =
 const noteCharsMax = 100
 
 /** @param notes - receives the beginning of each removed text, or the URL of a removed image or player. */
-export function removeHiddenElements(
-  text: string,
-  syntax: 'html' | 'markdown',
-  notes: Note[],
-): string {
+export function removeHiddenElements(text: string, syntax: Syntax, notes: Note[]): string {
   if (!mayHide.test(text)) return text
   const edits: Edit[] = []
   for (const { name, tag, start, end: closed } of findElements(text, syntax === 'markdown')) {
@@ -40,12 +41,20 @@ export function removeHiddenElements(
     if (element === undefined || !isHiddenElement(name, element.attribs)) continue
     const end = closed ?? findImpliedEnd(text, name, start)
     const html = text.slice(start, end)
-    const content = htmlToLine(html.slice(tag.length)) || /\ssrc=["']?([^\s"'>]+)/i.exec(html)?.[1]
+    const { macros, rest } = readContent(html.slice(tag.length), syntax)
+    const content = rest || /\ssrc=["']?([^\s"'>]+)/i.exec(html)?.[1]
     if (content !== undefined)
       notes.push({ kind: findings.hidden, text: truncate(oneLine(content), noteCharsMax) })
-    edits.push([start, end, ''])
+    edits.push([start, end, hideMacros(escapeText(macros))])
   }
   return applyEdits(text, edits)
+}
+
+/** Splits a hidden element's content into its TeX macros and the text that is lost. */
+function readContent(html: string, syntax: Syntax): ReturnType<typeof splitMacros> {
+  const prose = removeTexLiterals(html)
+  const { macros, rest } = splitMacros(syntax === 'html' ? rawText(parseHtml(prose) ?? []) : prose)
+  return { macros, rest: htmlToLine(macros === '' ? html : rest) }
 }
 
 /** As in a browser, an unclosed container reaches to the end of the post. Other elements end with their paragraph. */

@@ -40,6 +40,7 @@ import {
   invisibleElements,
   openTag,
   rawText,
+  readHiddenMacros,
   parseHtml,
   writeHtml,
   hasContent,
@@ -51,6 +52,7 @@ import {
 } from './html-tree.ts'
 import { renderCaptionedImage } from './captions.ts'
 import { applyFallbacks } from './fallbacks.ts'
+import { hideMacros } from './hidden-macros.ts'
 import { readCodeBlock } from './highlighted-code.ts'
 import { prefixLines, renderList, separateLists } from './list-markdown.ts'
 import { applyStructure } from './structure.ts'
@@ -202,9 +204,9 @@ function renderInline(nodes: readonly HtmlNode[], context: Context): string {
   const escape = context.isInLink ? escapeLinkText : escapeLine
   const parts = nodes.map((node) => {
     if (isText(node)) return escape(collapseWhitespace(node.data, context))
-    return isElement(node) && !invisibleElements.has(node.name)
-      ? renderInlineElement(node, context)
-      : ''
+    if (!isElement(node)) return ''
+    if (!invisibleElements.has(node.name)) return renderInlineElement(node, context)
+    return context.flavour === 'post' ? hideMacros(escapeMarkdown(readHiddenMacros(node))) : ''
   })
   return parts.join('')
 }

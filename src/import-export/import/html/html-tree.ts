@@ -2,10 +2,11 @@
 
 import { DomHandler, Parser } from 'htmlparser2'
 import { FallbackTokenizer, repairTags } from '../../../content/syntax/lenient-html.ts'
-import { isHiddenElement, katexHtmlClass } from '../../../content/syntax/hidden-html.ts'
+import { isHiddenElement, isPlayer, katexHtmlClass } from '../../../content/syntax/hidden-html.ts'
 import { readImageSource } from '../../../content/syntax/lazy-images.ts'
 import { voidNames } from '../../../content/syntax/html-elements.ts'
 import { escapeAttribute, escapeText } from './escape-html.ts'
+import { hideMacros, splitMacros } from './hidden-macros.ts'
 import { oneLine } from '../../../common/encoding/text.ts'
 import { isJsonObject } from '../../../common/encoding/json.ts'
 
@@ -140,10 +141,16 @@ export function rawText(nodes: readonly HtmlNode[]): string {
   return text
 }
 
-/** The text of a node, with a space between blocks, and without invisible elements. */
+/** The formulas that define TeX macros, if the element is hidden. */
+export const readHiddenMacros = ({ name, attribs, children }: HtmlElement): string =>
+  name === 'template' && isHiddenElement(name, attribs) ? splitMacros(rawText(children)).macros : ''
+
+/** The text of a node, with a space between blocks, and without invisible elements or a player's fallback. */
 function spacedText(node: HtmlNode): string {
   if (isText(node)) return node.data
   if (!isElement(node) || invisibleElements.has(node.name)) return ''
+  // defence: import-fallback-title
+  if (isPlayer(node.name) || node.name === 'mphantom') return ' '
   const inner = node.children.map(spacedText).join('')
   return /^(?:p|div|br|li|h[1-6]|tr|td|th|dt|dd|blockquote|pre|figcaption)$/.test(node.name)
     ? ` ${inner} `
@@ -189,7 +196,8 @@ export function writeHtml(nodes: readonly HtmlNode[], isPre = false): string {
         const text = escapeText(node.data)
         return isPre ? text.replace(/\n(?=[ \t]*(?:\n|$))/g, '&#10;') : text.replace(/\s+/g, ' ')
       }
-      if (!isElement(node) || invisibleElements.has(node.name)) return ''
+      if (!isElement(node)) return ''
+      if (invisibleElements.has(node.name)) return hideMacros(escapeText(readHiddenMacros(node)))
       if (voidNames.has(node.name)) return openTag(node)
       const inner = writeHtml(getChildren(node), isPre || node.name === 'pre')
       return `${openTag(node)}${inner}</${node.name}>`

@@ -5,6 +5,7 @@ import type { Tagged } from '../../../../buckets/names.ts'
 import { localTimeToUtc } from '../../../common/time/time-zone.ts'
 import { limits } from '../../../common/limits.ts'
 import { oneLine, unique } from '../../../common/encoding/text.ts'
+import { removeHiddenParts } from '../../../content/syntax/hidden-parts.ts'
 import { feedIdentity, type SourcePost, type SourceComment } from '../source/import-source.ts'
 import { noteDraft, type Note } from '../text/notes.ts'
 import { readDate, type OffsetTime } from '../text/dates.ts'
@@ -102,7 +103,9 @@ export function readPost(
     id,
     ...(!globalKey.test(key) && { localKey: key }),
     origin: describePost(post),
-    title: postTitle(htmlToLine(post.title), notes, () => extractPlainText(text)),
+    title: postTitle(htmlToLine(post.title), notes, () =>
+      extractPlainText(isMarkdown ? removeHiddenParts(text) : text),
+    ),
     body: withEnclosure(linked, enclosure),
     summary: truncate(excerpt || teaser, limits.summaryCharsMax),
     ...readTags(post, notes),

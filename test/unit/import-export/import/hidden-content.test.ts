@@ -122,6 +122,47 @@ test.each([
   expect(kinds).not.toContain('removed hidden elements')
 })
 
+const macros = String.raw`\newcommand{\Real}{\mathbb{R}} % Reals
+\newcommand{\less}[2]{#1_* < #2_*}`
+
+test.each([
+  ['a.md', `<div style="display:none">\n$$${macros}$$\n</div>`],
+  ['a.md', `<div hidden>\n\nLocker code\n\n\\(${macros}\\)\n\n</div>`],
+  ['a.md', `<div hidden>\n\n\`\`\`math\n${macros}\n\`\`\`\n\n</div>`],
+  ['a.html', `<div hidden><p>\\[${macros.replace('<', '&lt;')}\\]</p></div>`],
+  ['a.html', `<dl><dt>Oars<b hidden>$${macros.replace('<', '&lt;')}$</b></dt></dl>`],
+])('hidden TeX macros in %s apply, and stay hidden: %j', async (path, preamble) => {
+  const use = String.raw`<p>$$\less{x}{y} \in \Real$$</p>`
+  const kinds = await importFiles({ [path]: post('a', `${preamble}\n\n${use}`) })
+  const { body, math = false } = await anyPostAt(blog, 'a')
+  const html = renderPostMarkdown(body, { math })
+  expect(html).toMatch(/&lt;.*ℝ/)
+  expect(html).not.toContain('newcommand')
+  expect(body).not.toContain('Locker')
+  expect(kinds.includes('removed hidden elements')).toBe(preamble.includes('Locker'))
+})
+
+test.each(['a.md', 'a.html'])('tab panels and a WordPress player in %s are kept', async (path) => {
+  const panel = '<div role="tabpanel" hidden="">Rudder <b hidden>Locker</b></div>'
+  const player = `<audio style="width: 100%; visibility: hidden;" controls="controls"><source src="https://a.example/a.mp3" />Locker</audio>`
+  await importFiles({ [path]: post('a', `${panel}\n\n${player}`) })
+  const html = renderPostMarkdown((await anyPostAt(blog, 'a')).body)
+  expect(html).toMatch(/Rudder.*<audio src="https:\/\/a.example\/a.mp3"/s)
+  expect(html).not.toContain('Locker')
+})
+
+test.each([
+  '<!--\n# Locker code\n-->\n\n# A review',
+  '<template>\n<h1>Locker code</h1>\n</template>\n\n# A review',
+  '# A review <!-- Locker code -->',
+])('the title of %j is the heading that readers saw', async (body) => {
+  await importFiles({ 'a.md': `---\nslug: a\ndate: 2020-01-01\n---\n${body}\n\nRowing.\n` })
+  expect(await anyPostAt(blog, 'a')).toMatchObject({
+    title: 'A review',
+    body: expect.stringContaining('Locker code'),
+  })
+})
+
 test('Liquid is evaluated for the production environment', async () => {
   const body = '{% if jekyll.environment != "production" %}Locker{% else %}Oars{% endif %}'
   await importFiles({ '_config.yml': 'title: Log', '_posts/2020-01-01-a.md': post('a', body) })
