@@ -997,4 +997,38 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: "if (contentType.startsWith('audio/')) return []",
     test: 'test/unit/web/http/strip-metadata.test.ts',
   },
+  'hidden-macros': {
+    against: 'Reading a hidden formula that is kept for its TeX macros',
+    by: 'it has no HTML, not even its source or an error',
+    test: 'test/unit/content/markdown/public-markdown.test.ts',
+  },
+  'hidden-sources': {
+    against: 'Reading the URL of a hidden source in a player that is shown',
+    by: 'it is removed with the fallback text',
+    without: 'const isShown = true',
+    test: 'test/unit/content/markdown/public-markdown.test.ts',
+  },
+  'hidden-in-discarded-text': {
+    against: 'Reading a comment after the last cell of a table row through the API',
+    by: 'the source is searched for hidden parts too, and not only the rendered HTML',
+    without: 'const hasHiddenParts = wasFound',
+    test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
+  },
+  'hidden-in-alt': {
+    against: 'Reading a comment or hidden element in the alternative text of an image',
+    by: 'hidden parts are removed before the text becomes an attribute',
+    without: 'return text',
+    test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
+  },
+  'import-hidden-title': {
+    against: 'Publishing a commented-out heading as the title and slug of an imported post',
+    by: 'the heading is found in the text without its hidden parts',
+    without: 'const shown = find(body)',
+    test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
+  },
+  'import-fallback-title': {
+    against: 'Publishing a player’s fallback text in the title or summary of an imported post',
+    by: 'the plain text of HTML leaves it out',
+    test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
+  },
 }
