@@ -11,7 +11,7 @@ import { Marked } from 'marked'
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
 import { separator } from '../syntax/hidden-html.ts'
-import { removeHiddenParts } from '../syntax/hidden-parts.ts'
+import { hasHiddenHtml } from '../syntax/hidden-parts.ts'
 import { definesMacro } from '../syntax/tex.ts'
 import { limits } from '../../common/limits.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
@@ -121,7 +121,7 @@ export function renderPost(
   const wasFound = footnotes.hasUnused() || hidden.wasFound() || hasDroppedFallback(html)
   // marked discards some text before the tracker can see it, such as the excess cells of a table row.
   // defence: hidden-in-discarded-text
-  const hasHiddenParts = wasFound || removeHiddenParts(source) !== source
+  const hasHiddenParts = wasFound || hasHiddenHtml(source)
   return { html: complete, warnings: [...warnings.values()], hasHiddenParts }
 }
 

@@ -199,6 +199,8 @@ function removeHtml(text: string): string {
   return removeParts(text, blocks, parts)
 }
 
+export const hasHiddenHtml = (markdown: string): boolean => removeHtml(markdown) !== markdown
+
 function removeUnusedLinks(text: string): string {
   if (!text.includes(']:')) return text
   const { blocks, definitions, masked } = readOutline(text)
