@@ -114,12 +114,12 @@ export class SearchIndexer {
     this.#pace = proportionalPace(deps.clock, deps.requestCount)
     this.#job = deps.blog.jobRunner.define('update-search-index', {
       clock: deps.clock,
-      isDue: () =>
+      isDue: async () =>
         this.#thread === undefined ||
         this.#pending.size > 0 ||
         this.#mustCatchUp() ||
-        this.#wasPurged() ||
-        this.#haveFieldsChanged(),
+        this.#haveFieldsChanged() ||
+        (await this.#wasPurged()),
       run: (run) => this.#update(run),
       onDue: (wake) => this.#subscribe(wake),
       onError: (error) => this.#onError(error),
@@ -131,14 +131,21 @@ export class SearchIndexer {
     return this.#thread
   }
 
-  state(): SearchIndexerState {
-    const unread = this.#isComplete ? this.#unread : 0
+  /** @param outdated - the result of `countOutdated`. */
+  state(outdated = 0): SearchIndexerState {
+    const unread = this.#isComplete ? Math.max(this.#unread, outdated) : 0
     return {
       ...this.#index,
       isComplete: this.#isComplete && unread === 0,
       unread,
       archive: this.#totalPosts,
     }
+  }
+
+  /** Counts the posts that wait to be indexed with these fields, even if the job has not noticed them yet. */
+  async countOutdated(declared: DeclaredFields | undefined): Promise<number> {
+    if (declared === undefined || declared === this.#comparedFields) return 0
+    return (await this.#thread?.request('outdated', { declared }))?.length ?? 0
   }
 
   /** Called before each search. After an idle period, waits for the change watcher to catch up. */
@@ -336,8 +343,8 @@ export class SearchIndexer {
     this.#comparedFields = declared
   }
 
-  #wasPurged(): Promise<boolean> | false {
-    return this.#deps.file.countPurges?.().then((purges) => purges !== this.#purges) ?? false
+  async #wasPurged(): Promise<boolean> {
+    return (await this.#deps.file.countPurges?.()) !== this.#purges
   }
 
   #mustCatchUp(): boolean {

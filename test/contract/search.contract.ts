@@ -434,10 +434,17 @@ export function describeSearchContract(start: StartSearch): void {
 
       await declare('place')
       // The post need not have been indexed again.
+      const { total, state } = await find('heron')
+      expect(total === 1 || !state.isComplete, 'a result without the post is incomplete').toBe(true)
       for (const response of await Promise.all([find('walrus'), find('walrsu')]))
         expect(response).toMatchObject({ results: [], total: 0, meant: undefined })
       await waitForHits(search, 'heron', ['Event'])
       expect(await quote()).not.toContain('walrus')
+      await until(
+        'the index is complete',
+        waitMs,
+        async () => (await find('heron')).state.isComplete,
+      )
       await waitForHits(search, 'walrus', [])
 
       await declare()

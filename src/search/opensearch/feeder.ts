@@ -86,7 +86,7 @@ export class OpenSearchFeeder implements JobGroup {
   }
 
   start(): void {
-    this.#unsubscribe ??= this.#deps.blog.events.on('seen', () => (this.#nextRecentMs = -Infinity))
+    this.#unsubscribe ??= this.#subscribe()
     this.#jobs.start()
   }
 
@@ -111,6 +111,13 @@ export class OpenSearchFeeder implements JobGroup {
       await this.#readSignature(),
       'requested',
     )
+  }
+
+  #subscribe(): () => void {
+    const { events } = this.#deps.blog
+    const makeDue = (): void => void (this.#nextRecentMs = -Infinity)
+    const unsubscribers = [events.on('seen', makeDue), events.on('settings', makeDue)]
+    return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
   }
 
   #define(name: JobName, work: (run: JobRun) => Promise<void>): JobGroup {

@@ -200,6 +200,14 @@ export class SiteIndexes {
     return (await this.search(body, response, name)).hits.hits.map(({ _id }) => _id)
   }
 
+  /** Counts the live index's posts whose public custom fields have changed. */
+  async countOutdated(declared: DeclaredFields | undefined): Promise<number> {
+    if (Object.keys(declared ?? {}).length === 0) return 0
+    const body = { size: 0, query: { bool: { should: matchOutdatedFields(declared) } } }
+    const response = z.object({ hits: z.object({ total: z.object({ value: z.number() }) }) })
+    return (await this.search(body, response)).hits.total.value
+  }
+
   async readProgress(index: SiteIndex): Promise<Progress> {
     const [stored] = await this.#get(index, [progressId], progressSchema)
     return stored?._source ?? { throughMs: 0 }

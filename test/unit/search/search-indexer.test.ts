@@ -493,6 +493,18 @@ describe('a removed custom field', () => {
     expect(await second.find('otter')).toEqual([])
   })
 
+  test('does not hide its posts on a server that counts purges, as one with a data folder does', async () => {
+    const file = { ...memoryFile(), countPurges: async () => 0 }
+    const server = await startServer(memoryRiak(), { file })
+    await declareEvent(server.blog, { phone: { type: 'string' } })
+    await server.blog.posts.create(event, { by: 'ann' })
+    await waitForResults(server, 'otter', ['Fair'])
+    expect(await server.search.flush?.(10_000)).toBe(true)
+    await declareEvent(server.blog, {})
+    await waitForResults(server, 'fair', ['Fair'])
+    expect(await server.find('otter')).toEqual([])
+  })
+
   test('is not matched by a document that waits to be indexed again', () => {
     const fields = { type: 'event', included: ['phone'], omitted: [] }
     const { ask } = createTestEngine(searchable('current', { text: 'otter', fields }))
