@@ -7,7 +7,7 @@ import { addBasePath, addBasePathToHtml } from '../../../common/blog/base-path.t
 import { normaliseUrlOrPath } from '../../../common/encoding/text.ts'
 import { rebase } from '../../../content/markdown/html-fragments.ts'
 import { punctuateFragment } from '../../../content/markdown/punctuation.ts'
-import type { PostEntry } from '../../../store/blog/blog.ts'
+import type { PostEntry, SiteSettings } from '../../../store/blog/blog.ts'
 import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { LayoutData } from '../page-data/layout-data.ts'
@@ -132,7 +132,12 @@ function toTemplatePost(
   }
 }
 
-export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValues {
+/** @param menuLinks - the added links that readers see, in their order. */
+export function buildTemplateValues(
+  site: Site,
+  facts: PageFacts,
+  menuLinks: SiteSettings['menu'],
+): TemplateValues {
   const { links } = site.web
   const { basePath } = links
   const toLink = (url = ''): string | undefined => {
@@ -140,7 +145,7 @@ export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValue
     return link && addBasePath(basePath, link)
   }
   const { title, tagline, language, timeZone, look } = site.layout.settings
-  const menu = site.layout.menu.map(({ name, url }) => ({ name, url: toLink(url) }))
+  const menu = menuLinks.map(({ name, url }) => ({ name, url: toLink(url) }))
   const { post, posts, pagination, previous, next, signup, path, ...page } = facts
   const logo = toLink(look.logo)
   const { punctuation } = look

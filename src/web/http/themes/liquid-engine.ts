@@ -1,7 +1,7 @@
 /** Liquid with Ringpost's escaping, dates and limits. It reads only the given sources, and must render synchronously. */
 
 import { posix } from 'node:path'
-import { Liquid, toValueSync, type FS, type Template } from 'liquidjs'
+import { CaseTag, IfTag, Liquid, toValueSync, UnlessTag, type FS, type Template } from 'liquidjs'
 
 import { registerDates } from './template-dates.ts'
 import { escapeOutput, registerEscaping } from './template-escaping.ts'
@@ -62,12 +62,35 @@ function readChildren(template: Template): readonly Template[] {
 }
 
 /**
+ * @param isSkipped - selects the templates whose contents are left out.
  * @returns these templates, with everything inside them and inside the partials that they name.
  * @throws if such a partial is missing or invalid.
  */
-export function checkPartials(templates: readonly Template[]): ReadonlySet<Template> {
+export function checkPartials(
+  templates: readonly Template[],
+  isSkipped?: (template: Template) => boolean,
+): ReadonlySet<Template> {
   // The loop also visits what it adds. Liquid caches parsed partials, so recursion adds nothing new.
   const reached = new Set(templates)
-  for (const template of reached) for (const child of readChildren(template)) reached.add(child)
+  for (const template of reached)
+    if (!isSkipped?.(template)) for (const child of readChildren(template)) reached.add(child)
   return reached
+}
+
+export const isBranch = (template: Template): boolean =>
+  [IfTag, UnlessTag, CaseTag].some((tag) => template instanceof tag)
+
+/**
+ * Looks at each template without its children, because Liquid's analysis overflows the stack on a recursive partial.
+ * @param value - a path such as `site.menu`, which a use of `site` or `site.menu.size` also matches.
+ */
+export function usesValue(liquid: Liquid, templates: Iterable<Template>, value: string): boolean {
+  const leaves = Array.from(templates, (template) => ({
+    token: template.token,
+    render: () => undefined,
+    arguments: () => template.arguments?.() ?? [],
+  }))
+  return liquid
+    .globalVariableSegmentsSync(leaves)
+    .some((used) => value.split('.').every((key, at) => key === (used[at] ?? key)))
 }

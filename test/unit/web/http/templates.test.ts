@@ -38,6 +38,38 @@ test('a template gets no field of a deleted content type', async () => {
   expect(await readJson()).toEqual({})
 })
 
+test('site.menu has the order and visibility of Appearance, also after a page is renamed', async () => {
+  const { app, post, readJson } = await openBlog(printJson('site.menu'), { kind: 'page' })
+  const [tea, shop, jobs] = ['/pages/tea', '/shop', '/jobs'].map((url) => ({ name: url, url }))
+  const look = { menu: [{ url: '/jobs' }, { url: '/pages/tea', isHidden: true }, { url: '/shop' }] }
+  await app.blog.changeSettings({ menu: [tea!, shop!, jobs!], look }, 'ann')
+  expect(await readJson('/archive')).toEqual([jobs, shop])
+  await app.blog.posts.save(post.id, { slug: 'chai' }, { ifMatch: '*', mode: 'change', by: 'ann' })
+  expect(await readJson('/tags')).toEqual([jobs, shop])
+})
+
+test.each<[TemplateFiles | string, string | undefined]>([
+  [{ 'footer.liquid': 'Acme', 'header.liquid': '<p>Acme</p>{{ default }}' }, undefined],
+  [{ 'header.liquid': `{{ site.title | default: 'Acme' }}` }, 'Menu and Logo'],
+  [
+    { 'header.liquid': `{% render 'nav' %}`, 'nav.liquid': '{{ site.menu | json }}' },
+    'Menu (except the links that you added) and Logo',
+  ],
+  [{ 'header.liquid': `{% render 'header' %}{% render page.kind %}` }, 'Menu and Logo'],
+  [{ 'theme.json': '{}', 'layout.liquid': '{{ content }}' }, 'Menu, Widgets and Logo'],
+  [
+    exampleTemplates,
+    'Theme, Accent colour, Fonts, Home page and Menu (except the links that you added)',
+  ],
+])('Appearance names the controls that %j overrides', async (files, controls) => {
+  const { app } = await openBlog(files)
+  app.blog.addAccount('ann', 'admin')
+  const response = await app.get('/admin/appearance?done=saved', await app.blog.signIn('ann'))
+  const html = await response.text()
+  expect(/override these controls: (.*?)\./.exec(html)?.[1]).toBe(controls)
+  expect(html.includes('Readers will see the changes')).toBe(controls === undefined)
+})
+
 describe('template output', () => {
   test('extends the head, and replaces or wraps the header, footer and post', async () => {
     const { read } = await openBlog({
