@@ -7,6 +7,7 @@ import type { Fields, User } from '../harness/user.ts'
 import { publicUrl } from '../harness/world.ts'
 import { createFileForm } from './file-form.ts'
 import { createPost, editorPath } from './post-fixture.ts'
+import { skipReview } from './account-fixture.ts'
 
 const oldOrigin = 'https://old.example'
 const newOrigin = 'https://new.example'
@@ -193,7 +194,9 @@ const editType = (set: Fields) => (user: User) =>
   user.fill('/admin/kinds?kind=walk', 'name="was"', { button: ['do', 'save'], set })
 
 const removeType = (name: string) => (user: User) =>
-  user.fill('/admin/kinds', `name="kind" value="${name}"`, { button: ['do', 'remove'] })
+  user
+    .fill('/admin/kinds', `name="kind" value="${name}"`, { button: ['do', 'remove'] })
+    .then(skipReview)
 
 const createType = (title: string) => (user: User) =>
   user.fill('/admin/kinds', 'value="make"', { button: ['do', 'make'], set: { title } })

@@ -11,6 +11,7 @@ import {
   type RemovedField,
 } from '../../../../../buckets/sites/content-types.ts'
 import { canonicalJson, hashId } from '../../../../../buckets/canonical-json.ts'
+import type { DeclaredFields } from '../../../../../buckets/posts/fields/declared-fields.ts'
 import { slugify } from '../../../../../buckets/names.ts'
 import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
@@ -32,7 +33,9 @@ import {
   type FieldTexts,
 } from '../common/changed-fields.tsx'
 import { Notice } from '../common/components.tsx'
-import { chooseFieldName } from './field-names.ts'
+import { confirmationPage } from '../common/confirmation-page.tsx'
+import { countItems } from './count-items.ts'
+import { chooseFieldName, foldTitle } from './field-names.ts'
 import { buildStarterTypes } from './starters.ts'
 import { limits } from '../../../../common/limits.ts'
 import { getInputType, type FieldInputType } from '../../../../store/blog/input/custom-fields.ts'
@@ -115,7 +118,7 @@ function ContentTypeList({
               </p>
               <ButtonForm
                 action={path}
-                fields={{ kind: name }}
+                fields={{ kind: name, review: 'on' }}
                 name="do"
                 value="remove"
                 aria-label={fill(messages.removeAriaLabel, { kind: title })}
@@ -248,10 +251,23 @@ function nameFromTitle(title: string): string {
   return letters.replace(/^[^a-z]+/, '').slice(0, 40)
 }
 
-/** A hash of the title lets a retry find the type, and keeps apart types that two servers create concurrently. */
-function fallbackName(title: string, kinds: readonly ContentType[]): string {
-  const existing = kinds.find(({ schema }) => schema.title === title)
-  return existing?.name ?? `kind-${hashId(title).slice(0, 6)}`
+/**
+ * Chooses a name that no current type has. The fallback is a hash of the title, which keeps apart types that two servers
+ * create concurrently.
+ * @param declared - includes removed types, whose items return with their title.
+ */
+function chooseTypeName(
+  title: string,
+  kinds: readonly ContentType[],
+  declared: DeclaredFields = {},
+): string {
+  const hashed = `kind-${hashId(title).slice(0, 6)}`
+  const isTaken = (name: string): boolean => kinds.some((kind) => kind.name === name)
+  const derived = nameFromTitle(title)
+  if (derived !== '' && !isTaken(derived) && !Object.hasOwn(declared, hashed)) return derived
+  let free = hashed
+  for (let number = 2; isTaken(free); number += 1) free = `${hashed}-${number}`
+  return free
 }
 
 type FormChange = ContentTypeChange & Pick<FormState, 'skipped'>
@@ -268,8 +284,9 @@ function readChange(
     return [...kinds, ...buildStarterTypes(presets)].find((kind) => kind.name === name)
   if (action === 'make') {
     const title = (form.get('title') ?? '').trim()
-    const name = nameFromTitle(title) || fallbackName(title, kinds)
-    const known = kinds.find((kind) => kind.name === name)
+    // A repeated request opens the type that it has created.
+    const known = kinds.find(({ schema }) => foldTitle(schema.title) === foldTitle(title))
+    const name = chooseTypeName(title, kinds, web.blog.declaredFields())
     return known ?? { name, schema: { type: 'object', title, properties: {} } }
   }
   const before = kinds.find((kind) => kind.name === name)
@@ -281,12 +298,36 @@ function readChange(
   }
 }
 
+async function confirmRemoval(
+  context: AdminContext,
+  { name, schema }: ContentType,
+): Promise<Response> {
+  const { web, locale } = context
+  const messages = locale.admin.contentTypes
+  const { count, isMore } = await countItems(web.blog, name)
+  return confirmationPage(context, {
+    label: fill(messages.removeAriaLabel, { kind: schema.title }),
+    action: path,
+    back: path,
+    fields: { kind: name, do: 'remove' },
+    children: (
+      <>
+        <p>{formatPlural(locale, isMore ? messages.itemsAtLeast : messages.items, count)}</p>
+        <p>{messages.removeHint}</p>
+      </>
+    ),
+  })
+}
+
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   // The edit form names no version. It must not reverse a removal that follows the read below.
   const displayedVersion =
     form.get('do') === 'save' ? await web.blog.settingsVersion() : readDisplayedVersion(form)
-  const change = readChange(context, (await web.blog.settings()).kinds)
+  const { kinds } = await web.blog.settings()
+  const reviewed = form.has('review') && kinds.find(({ name }) => name === form.get('kind'))
+  if (reviewed) return confirmRemoval(context, reviewed)
+  const change = readChange(context, kinds)
   if (change === undefined)
     return show(context, { errorMessage: context.locale.admin.contentTypes.notFound })
   const { name, schema, skipped = [] } = change

@@ -4,7 +4,7 @@ import { hashId } from '../../../../../buckets/canonical-json.ts'
 import type { RemovedField } from '../../../../../buckets/sites/content-types.ts'
 import { upperFirst } from '../../../../common/encoding/text.ts'
 
-const foldTitle = (title: string): string =>
+export const foldTitle = (title: string): string =>
   title.normalize('NFC').replace(/\s+/g, ' ').toLowerCase()
 
 /** A removed field's label brings that field back. Any other label gets a key that no field has or had. */

@@ -1,5 +1,6 @@
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { OperationError } from '../../../../../src/common/errors.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
@@ -166,6 +167,71 @@ describe('the content types page', () => {
     expect(await create('歌')).toBe('/admin/kinds?kind=kind-1&done=saved')
     expect(await create('本')).toBe(await create('本'))
     expect((await app.blog.settings()).kinds).toHaveLength(2)
+  })
+
+  describe('a new type whose name is taken', () => {
+    const create = async (title: string) => {
+      const location = (await send('/admin/kinds', { do: 'make', title })).headers.get('location')
+      return /kind=([\w-]+)/.exec(location ?? '')?.[1] ?? ''
+    }
+
+    test.each([
+      ['C++ tip', 'C# tip'],
+      ['Tip 歌', 'Tip 本'],
+      ['5 tips', '10 tips'],
+    ])('by %s gets its own for %s, and gets it again after a removal', async (first, second) => {
+      const names = [await create(first), await create(second)] as const
+      expect([await create(first.toUpperCase()), await create(second)]).toEqual(names)
+      const { kinds } = await app.blog.settings()
+      expect(kinds.map(({ schema }) => schema.title).sort()).toEqual([first, second].sort())
+      for (const kind of names) await send('/admin/kinds', { do: 'remove', kind })
+      const seen = await app.blog.settingsVersion()
+      await send('/admin/kinds', { do: 'make', title: second, seen })
+      expect((await app.blog.settings()).kinds).toMatchObject([{ name: names[1] }])
+    })
+
+    test.each(['Book', '本'])('by a renamed %s gets its own', async (title) => {
+      const kind = await create(title)
+      await send('/admin/kinds', { do: 'save', kind, title: 'Novel' })
+      expect(await create(title)).not.toBe(kind)
+      expect((await app.blog.settings()).kinds).toHaveLength(2)
+    })
+  })
+
+  describe('Remove', () => {
+    async function pressRemove(): Promise<string> {
+      const form = sentForm((await read('/admin/kinds')).split('class="sessions"')[1]!, '')
+      return (await send('/admin/kinds', { ...Object.fromEntries(form), do: 'remove' })).text()
+    }
+
+    test('asks first, and names the number of items that are not deleted', async () => {
+      await addStarterType('recipe')
+      expect(await pressRemove()).toContain('0 items have this type.')
+      const published = { status: 'published' } as const
+      for (const fields of [
+        published,
+        { ...published, kind: 'page' },
+        { ...published, unlisted: true },
+        { ...published, publishedAt: '2999-01-01T00:00:00Z' },
+        { status: 'draft' },
+        { ...published, type: 'event' },
+      ] as const)
+        await app.blog.posts.create({ title: 'Soup', type: 'recipe', ...fields }, { by: 'ann' })
+      const page = await pressRemove()
+      expect(page).toContain('<p>5 items have this type.')
+      expect(await findHtmlErrors(page)).toEqual([])
+      expect((await app.blog.settings()).kinds).toHaveLength(1)
+      await send('/admin/kinds', Object.fromEntries(sentForm(page, 'id="confirm-loss"')))
+      expect((await app.blog.settings()).kinds).toEqual([])
+    })
+
+    test('gives a lower bound if some posts cannot be counted', async () => {
+      await addStarterType('recipe')
+      await app.blog.posts.create({ title: 'Soup', type: 'recipe' }, { by: 'ann' })
+      const outage = new OperationError('BLOG_UNSETTLED', 'A node is down.')
+      vi.spyOn(app.blog.listings, 'query').mockRejectedValueOnce(outage)
+      expect(await pressRemove()).toContain('At least 1 item has this type.')
+    })
   })
 
   test('keeps the changes to a built-in type when it is added again', async () => {
