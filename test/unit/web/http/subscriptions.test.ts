@@ -219,6 +219,36 @@ describe('newsletter delivery', () => {
   })
 })
 
+describe('searching the subscribers', () => {
+  const listEmails = (html: string) => html.match(/(?<=<bdi id="of-\w+">)[^<]+/g) ?? []
+  const find = async (text: string) =>
+    listEmails(await open(`${path}?find=${encodeURIComponent(text)}`, admin))
+  const add = (email: string, state: 'each' | 'weekly' | 'left' = 'each') =>
+    app.blog.subscribers.importOne({ email, state, createdMs: 0 })
+
+  test('finds any part of an address, in every state', async () => {
+    await add(ana, 'weekly')
+    await add('dana@example.org', 'left')
+    await add('ben@other.example')
+    expect(await find(' OTHER.ex ')).toEqual(['ben@other.example'])
+    expect(await find('ana')).toHaveLength(2)
+    expect(await find(ana)).toEqual([ana, 'dana@example.org'])
+    expect(await open(`${path}?find=%3Cb%3E`, admin)).toContain('No results for “&lt;b&gt;”.')
+  })
+
+  test('offers to continue a search that has not read every record', async () => {
+    const emails = Array.from({ length: 205 }, (_, number) => `reader${number}@example.org`)
+    for (const email of emails) await add(email)
+    await add(ana, 'weekly')
+    expect(await find('ana@')).toEqual([ana])
+    const first = await open(`${path}?find=reader`, admin)
+    const [, next = ''] = /href="([^"]+)">Continue searching/.exec(first) ?? []
+    const second = await open(next.replaceAll('&amp;', '&'), admin)
+    expect([...listEmails(first), ...listEmails(second)].sort()).toEqual(emails.sort())
+    expect(second).not.toContain('Continue searching')
+  })
+})
+
 test('the admin menu shows a cached count of active subscribers', async () => {
   const menuCount = async () =>
     /Subscribers <span class="number">(\d+)/.exec(await open('/admin/posts', admin))?.[1]

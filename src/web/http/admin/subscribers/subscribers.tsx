@@ -2,9 +2,9 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isEmailHash, hashEmail } from '../../../../../buckets/subscribers/reader.ts'
+import { isEmailHash } from '../../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../../buckets/subscribers/subscriber.ts'
-import { ignoreStoreError, collectUnread } from '../../../../common/errors.ts'
+import { ignoreStoreError } from '../../../../common/errors.ts'
 import type { Subscriber, SubscriberState } from '../../../../store/blog/blog.ts'
 import { subscriberStates } from '../../../../store/blog/subscriber-operations.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
@@ -27,6 +27,8 @@ import {
 import { Form } from '../../pages/form.tsx'
 import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
+import { findSubscribers, type SubscriberList } from './find-subscribers.ts'
+import { withQuery } from '../common/paths.ts'
 import { ImportSummary } from './import-summary.tsx'
 import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
 import { explainDataLoss } from '../common/cluster-notice.ts'
@@ -37,20 +39,16 @@ export const filePath = '/admin/subscribers/csv'
 
 const pageLength = 50
 
-/** Lists the subscribers in one state, or looks up the email address in the search field. */
-async function listSubscribers({ web, c }: AdminContext, state: SubscriberState, skip: number) {
-  const { subscribers } = web.blog
-  const find = c.req.query('find') ?? ''
+async function listSubscribers(
+  { web }: AdminContext,
+  state: SubscriberState,
+  skip: number,
+): Promise<SubscriberList> {
   const people: Subscriber[] = []
   const unread: string[] = []
-  if (find === '') {
-    for await (const each of subscribers.list(state, { skip, limit: pageLength }, unread))
-      people.push(each)
-    return { people, unread }
-  }
-  const id = hashEmail(find)
-  const found = await subscribers.read(id).catch(collectUnread(unread, id))
-  return { people: found === undefined ? [] : [found], unread }
+  for await (const each of web.blog.subscribers.list(state, { skip, limit: pageLength }, unread))
+    people.push(each)
+  return { people, unread, next: null }
 }
 
 export async function show(
@@ -64,14 +62,15 @@ export async function show(
 ): Promise<Response> {
   const { web, c, locale } = context
   const { blog } = web
-  const { subscribers: messages, lists, menu } = locale.admin
+  const { subscribers: messages, lists, menu, moderation } = locale.admin
   const state = subscriberStates.find((each) => each === c.req.query('state')) ?? 'each'
   const skip = Number(/^\d{1,9}$/.exec(c.req.query('skip') ?? '')?.[0] ?? 0)
-  const find = c.req.query('find') ?? ''
-  const [newsletter, counts, { people, unread }] = await Promise.all([
+  const find = c.req.query('find')?.trim() ?? ''
+  const cursor = c.req.query('cursor')
+  const [newsletter, counts, { people, unread, next }] = await Promise.all([
     blog.newsletter.read(),
     Promise.all(subscriberStates.map((each) => blog.subscribers.count(each))),
-    listSubscribers(context, state, skip),
+    find === '' ? listSubscribers(context, state, skip) : findSubscribers(web, find, cursor),
   ])
   const [everyPost = 0, weekly = 0] = counts
   context.subscriberCount.set(everyPost + weekly)
@@ -80,6 +79,7 @@ export async function show(
   const deliveries = (await readDeliveries(context, newsletter).catch(ignoreStoreError)) ?? []
   const listUrl = `${path}?state=${state}`
   const hasOlder = find === '' && skip + pageLength < (counts[subscriberStates.indexOf(state)] ?? 0)
+  const notFound = cursor === undefined ? moderation.notFound : moderation.noMoreResults
   return adminPage(context, {
     title: menu.subscribers.label,
     status: imported?.kind === 'rejected' || formError !== undefined ? 422 : status,
@@ -114,8 +114,17 @@ export async function show(
         />
         {state === 'dropped' && people.length > 0 ? <RestoreAll /> : null}
         <UnreadableRecords ids={unread} />
-        {people.length + unread.length === 0 ? <p class="empty">{messages.none}</p> : null}
+        {people.length + unread.length === 0 && next === null ? (
+          <p class="empty">{find === '' ? messages.none : fill(notFound, { words: find })}</p>
+        ) : null}
         {people.length === 0 ? null : <List people={people} />}
+        {next === null ? null : (
+          <p>
+            {fillWith(messages.searchContinues, {
+              more: linkTo(withQuery(path, { find, cursor: next })),
+            })}
+          </p>
+        )}
         <Pagination
           first={skip > 0 ? [listUrl, lists.newest] : null}
           next={hasOlder ? [`${listUrl}&skip=${skip + pageLength}`, lists.older] : null}
