@@ -1031,4 +1031,21 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'the plain text of HTML leaves it out',
     test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
   },
+  'template-hidden-links': {
+    against: 'A template that prints a menu link which Appearance hides',
+    by: 'site.menu has only the visible links',
+    without: 'const menu = added',
+    test: 'test/unit/web/http/templates.test.ts',
+  },
+  'no-stale-menu-links': {
+    against: 'An outage that shows the menu label of a page which was just unpublished',
+    by: 'a change to a page removes its link from the remembered menu',
+    test: 'test/unit/web/http/page-invalidation.test.ts',
+  },
+  'unreadable-menu-links': {
+    against: 'An outage that shows the menu label of an unpublished page',
+    by: 'a link whose page cannot be read stays only if it was shown before',
+    without: 'if (resolution === undefined) return [link]',
+    test: 'test/unit/web/http/page-invalidation.test.ts',
+  },
 }
