@@ -16,6 +16,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { isAlive } from '../../src/common/terminal/processes.ts'
+import { forServerVariable } from '../../src/common/terminal/terminal.ts'
 import {
   createPost,
   createToken,
@@ -245,6 +246,11 @@ describe('ringpost', () => {
     const file = join(source, 'post-0.md')
     writeFileSync(file, `${readFileSync(file, 'utf8')}\nMore.\n`)
     await runToEnd(['import', source], env())
+    const preview = (more = {}) => runToEnd(['imports', 'undo'], { ...env(), ...more })
+    expect((await preview()).output).toContain('add --yes')
+    const inAdmin = await preview({ [forServerVariable]: '1' })
+    expect(inAdmin.stdout).toBe('deleted 0, restored 1, kept 0\n')
+    expect(inAdmin.output).not.toContain('--yes')
     const undone = await runToEnd(['imports', 'undo', '--yes'], env())
     expect([undone.code, undone.stdout], undone.output).toEqual([
       0,

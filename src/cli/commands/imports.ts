@@ -76,7 +76,9 @@ export async function undo(
   terminal.printStderr(
     'images are not removed; deleted posts keep their comments and can be restored',
   )
-  if (!isConfirmed) terminal.printStderr('nothing was written: add --yes to undo the import')
+  // The admin shows this report beside a button that confirms.
+  if (!isConfirmed && terminal.send === undefined)
+    terminal.printStderr('nothing was written: add --yes to undo the import')
   terminal.print(`deleted ${deleted}, restored ${restored}, kept ${kept}`)
   terminal.send?.({
     undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },
