@@ -134,12 +134,13 @@ export function forbiddenPage(
 ): Promise<Response> {
   const { locale } = context
   const messages = locale.admin.resubmit
+  const hint = error.fault?.code === 'unsignedText' ? messages.handoverHint : messages.forbiddenHint
   return barePage(context, {
     title: messages.forbidden,
     status: 403,
     children: (
       <>
-        <p>{fill(messages.forbiddenHint, { why: localiseReason(locale, error) })}</p>
+        <p>{fill(hint, { why: localiseReason(locale, error) })}</p>
         <UnsavedText text={submitted} />
         <p>
           <a href="/admin">{messages.backToDashboard}</a>
