@@ -48,17 +48,12 @@ import {
 } from '../common/displayed-version.ts'
 import { readPostName } from '../common/post-name.ts'
 import { buildInput } from './build-input.ts'
+import { invertStatusChange, type Change } from './bulk-undo.ts'
 import { findEmptyRevision } from './first-edit.ts'
 import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
-
-/** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
-type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
-  readonly tag?: string
-  readonly untag?: string
-}
 
 interface Outcome {
   readonly changed: number
@@ -94,16 +89,19 @@ const purpose = 'many posts 1'
 const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
 
-/** @returns the fields to save and the inverse change, or undefined if nothing would change. */
-function plan(post: PostView, change: Change): { input: PostInput; back: Change } | undefined {
-  const { tag: _tag, untag: _untag, ...publication } = change
-  if (publication.status !== undefined) {
-    if (publication.status === post.status) return undefined
-    // Publishing sets the date if it is missing.
-    const undated = post.publishedAt === null ? { publishedAt: null } : {}
-    return { input: publication, back: { status: post.status, ...undated } }
-  }
-  return planTags(post, change)
+interface Planned {
+  readonly input: PostInput
+  /** The inverse change, given the saved post. */
+  readonly invert: (saved: PostView) => Change
+}
+
+/** @returns undefined if nothing would change. */
+function plan(post: PostView, change: Change, content?: PostInput): Planned | undefined {
+  const { tag: _tag, untag: _untag, ...input } = change
+  const { status } = input
+  if (status === undefined) return planTags(post, change)
+  if (status === post.status) return undefined
+  return { input, invert: (saved) => invertStatusChange(post, content, status, saved) }
 }
 
 function parseTagChange(post: TaggedPost, { tag = '', untag = '' }: Change): TagChange {
@@ -135,11 +133,11 @@ async function retagDraft(
     : {}
 }
 
-function planTags(post: TaggedPost, change: Change): ReturnType<typeof plan> {
+function planTags(post: TaggedPost, change: Change): Planned | undefined {
   const planned = planRetag(post, parseTagChange(post, change))
   if (planned === undefined) return undefined
   const { input, added, removed } = planned
-  return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
+  return { input, invert: () => ({ tag: formatTagList(removed), untag: formatTagList(added) }) }
 }
 
 /**
@@ -228,7 +226,7 @@ async function changeEach(
   read = (change: Outcome['undo'][number]) => readTarget(context, change),
 ): Promise<Outcome | Response> {
   const targets = await mapConcurrent(changes, limits.storeConcurrency, read)
-  const saves: (IntendedSave & { readonly back?: Change | undefined })[] = []
+  const saves: (IntendedSave & { readonly invert?: Planned['invert'] | undefined })[] = []
   const autosaved: Outcome['undo'][number][] = []
   let failed = 0
   const skipped: string[] = []
@@ -248,14 +246,18 @@ async function changeEach(
     const nowMs = context.web.clock.nowMs()
     if (change.status === 'published' && !isPublic({ ...post, ...content, ...change }, nowMs))
       scheduled++
-    const planned = plan(post, change)
+    const isUndoOfLatest = context.form.has('undo') && toPostsVersion([post]) === displayedVersion
+    // A later edit keeps its modification time.
+    const { revisedAt: _revisedAt, ...others } = change
+    const planned = plan(post, isUndoOfLatest ? change : others, content)
     // The post may be public on replicas that this server has not read.
     const { status = 'published' } = change
     const input = planned?.input ?? (status === 'published' ? undefined : { status })
     const draft = await retagDraft(context, post, change).catch(ignoreStoreError)
+    const back = draft?.back
     if (input === undefined) {
       if (draft === undefined) failed++
-      else if (draft.back) autosaved.push([id, draft.back])
+      else if (back) autosaved.push([id, back])
       continue
     }
     saves.push({
@@ -266,8 +268,8 @@ async function changeEach(
       writers: together?.writers,
       isFromStore: true,
       isInWorkingCopy: together !== undefined,
-      wasPublished: context.form.has('undo') && toPostsVersion([post]) === displayedVersion,
-      back: draft?.back ?? planned?.back,
+      wasPublished: isUndoOfLatest,
+      invert: back ? () => back : planned?.invert,
     })
   }
   const untitled = targets.filter((target) => target?.isUntitled === true).length
@@ -281,9 +283,10 @@ async function changeEach(
     warning: warnings.flat().join(' ') || undefined,
   })
   if (results instanceof Response) return results
-  const undo = saves.flatMap(({ id, back }, at): Outcome['undo'] => {
+  const undo = saves.flatMap(({ id, invert }, at): Outcome['undo'] => {
     const saved = results[at]
-    if (saved === undefined || back === undefined) return []
+    if (saved === undefined || invert === undefined) return []
+    const back = invert(saved.post)
     return [back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)]]
   })
   undo.push(...autosaved)

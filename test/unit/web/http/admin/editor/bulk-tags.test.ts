@@ -1,5 +1,7 @@
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 
+import { pickPostFields } from '../../../../../../buckets/posts/fields/post-fields.ts'
+import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { bulkPublishForm, confirmIfAsked } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 
@@ -89,3 +91,40 @@ test.each(['draft', 'published'] as const)(
     expect(html).not.toContain('No posts were updated')
   },
 )
+
+describe('undoing a bulk change of status', () => {
+  const past = '2020-01-01T00:00:00.000Z'
+  async function change(input: PostInput, status: string): Promise<Response> {
+    id = (await app.blog.posts.create({ title: 'Oars', ...input }, { by: 'al' })).post.id
+    return submit({ ...(await bulkPublishForm(app.blog, id)), do: status })
+  }
+
+  test.each<[string, PostInput]>([
+    ['deleted', { status: 'draft', inReview: true }],
+    ['published', { status: 'draft', inReview: true }],
+    ['deleted', { status: 'draft', isDoubtful: true, revisedAt: past }],
+    [
+      'published',
+      { status: 'draft', publishedAt: '2999-01-01T00:00:00.000Z', slugSource: 'title' },
+    ],
+    ['published', { status: 'draft', slugSource: 'user' }],
+    ['draft', { status: 'published', publishedAt: past, revisedAt: past }],
+    ['draft', { status: 'deleted', withdrawn: past }],
+  ])('to %s restores %j', async (status, input) => {
+    const done = await change(input, status)
+    expect((await stored()).status).toBe(status)
+    const { revisions } = (await app.blog.posts.revisions(id, { limit: 5 }))!
+    const { fields } = (await app.blog.posts.revisionAt(id, revisions.at(-1)!.id))!
+    expect(fields).toMatchObject(input)
+    await undo(done)
+    expect(pickPostFields(await stored())).toEqual(pickPostFields(fields))
+  })
+
+  test('keeps a later edit and its modification time', async () => {
+    const done = await change({ status: 'draft', inReview: true, revisedAt: past }, 'published')
+    await app.blog.posts.save(id, { body: 'Row' }, { ifMatch: '*', mode: 'change', by: 'al' })
+    await undo(done)
+    expect(await stored()).toMatchObject({ status: 'draft', inReview: true, body: 'Row' })
+    expect((await stored()).updatedAt).not.toBe(past)
+  })
+})
