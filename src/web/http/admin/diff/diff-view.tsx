@@ -11,13 +11,19 @@ import {
   useDates,
 } from '../../i18n/locale.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
-import { isFlag, postFieldNames } from '../../../../../buckets/posts/fields/post-fields.ts'
+import { getInputType, isDate, storedTime } from '../../../../store/blog/input/custom-fields.ts'
+import { isSameJson } from '../../../../../buckets/canonical-json.ts'
+import {
+  isFlag,
+  postFieldNames,
+  type DataValue,
+} from '../../../../../buckets/posts/fields/post-fields.ts'
 import type { PostFieldName, PostFields } from '../../../../../buckets/posts/schema.ts'
 import { formatRelation } from '../../../../../buckets/posts/fields/relations.ts'
 import { tagDisplayNames } from '../../../../../buckets/names.ts'
 import type { ConflictField } from '../../../../../buckets/posts/changed-fields.ts'
 import { customFieldName, getFieldName } from '../../../../../buckets/posts/field-parts.ts'
-import type { ContentType } from '../../../../../buckets/sites/content-types.ts'
+import type { ContentType, ContentTypeField } from '../../../../../buckets/sites/content-types.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
 import type { ComparisonRow } from './compare-bodies.ts'
 import { diffPlainText, type DiffView } from './text-diff.ts'
@@ -106,21 +112,18 @@ export function SyncNotice({ post }: { post: Pick<PostView, 'isPending' | 'isSpr
 
 /** Fields that are diffed inline. Lists are compared by element, and the body has its own view. */
 const scalarFields = postFieldNames.filter((name) => !['body', 'tags', 'aliases'].includes(name))
-const listFields: readonly (readonly [ChangedName, (fields: PostFields) => readonly string[]])[] = [
+const listFields: readonly (readonly [
+  Exclude<ChangedName, 'data'>,
+  (fields: PostFields) => readonly string[],
+])[] = [
   ['tags', tagDisplayNames],
   ['aliases', ({ aliases }) => aliases],
   ['relations', ({ relations = [] }) => relations.map(formatRelation)],
-  [
-    'data',
-    ({ data = {} }) =>
-      Object.entries(data).flatMap(([name, value]) =>
-        [value].flat().map((each) => `${name}: ${String(each)}`),
-      ),
-  ],
 ]
 
 function fieldText(fields: PostFields, name: PostFieldName): string {
   if (name === 'status') return useAdminMessages().diff.status[fields.status]
+  if (name === 'kind') return useAdminMessages().editor[fields.kind]
   if (name === 'commentsClosed') {
     return useAdminMessages().settingsPage[fields.commentsClosed === true ? 'closed' : 'open']
   }
@@ -132,39 +135,106 @@ function fieldText(fields: PostFields, name: PostFieldName): string {
   return [fields[name]].join()
 }
 
-function Field(props: { name: ChangedName; children: Child }): Child {
-  return (
-    <div>
-      <dt>{fieldTitle(props.name, useAdminMessages())}</dt>
-      <dd>{props.children}</dd>
-    </div>
-  )
+/** As in the editor, a time is in the site's zone even if its field has changed or is gone. */
+function customFieldText(
+  value: DataValue | undefined,
+  field: ContentTypeField | undefined,
+): string {
+  const { yes, no } = useAdminMessages().editor
+  const inputType = field && getInputType(field)
+  if (value === undefined) return inputType === 'tick' ? no : ''
+  if (typeof value === 'boolean') return value ? yes : no
+  const text = [value].flat().join('\n')
+  if (storedTime.test(text) && !Number.isNaN(Date.parse(text))) return useDates().exactDate(text)
+  return inputType === 'date' && /-\d\d-/.test(text) && isDate(text)
+    ? useDates().calendarDate(text)
+    : text
 }
 
-export function FieldDifferences({ before, after }: Record<'before' | 'after', PostFields>): Child {
-  const changed = scalarFields.filter((name) => before[name] !== after[name])
-  const changedSets = listFields
-    .map(([name, read]) => ({ name, old: read(before), now: read(after) }))
-    .filter(({ old, now }) => old.join('\n') !== now.join('\n'))
-  if (changed.length + changedSets.length === 0) return null
+export interface ComparedFields extends Readonly<Record<'before' | 'after', PostFields>> {
+  /** The blog's content types. */
+  readonly kinds: readonly ContentType[]
+}
+
+/** A field's label, and both of its values as text or as the elements of a set. */
+interface FieldChange {
+  readonly label: string
+  readonly old: string | readonly string[]
+  readonly now: string | readonly string[]
+}
+
+/** In the editor's order. */
+function listCustomChanges({ before, after, kinds }: ComparedFields): FieldChange[] {
+  const read = ({ type, data = {} }: PostFields) => ({
+    values: new Map(Object.entries(data)),
+    fields: new Map(
+      Object.entries(kinds.find(({ name }) => name === type)?.schema.properties ?? {}),
+    ),
+  })
+  const [old, now] = [read(before), read(after)]
+  const names = [now.fields, old.fields, now.values, old.values].flatMap((map) => [...map.keys()])
+  return [...new Set(names)]
+    .filter((name) => !isSameJson(old.values.get(name), now.values.get(name)))
+    .map((name) => ({
+      label: (now.fields.get(name) ?? old.fields.get(name))?.title ?? name,
+      old: customFieldText(old.values.get(name), old.fields.get(name)),
+      now: customFieldText(now.values.get(name), now.fields.get(name)),
+    }))
+}
+
+/** The fields that differ, other than the body. Must be called during rendering. */
+export function listFieldChanges(compared: ComparedFields): readonly FieldChange[] {
+  const { before, after, kinds } = compared
+  const { titles } = useAdminMessages().diff
+  const isRetyped = before.type !== after.type
+  const format = (fields: PostFields, name: PostFieldName): string =>
+    name === 'kind' && isRetyped && fields.type !== undefined
+      ? (kinds.find((kind) => kind.name === fields.type)?.schema.title ?? fields.type)
+      : fieldText(fields, name)
+  return [
+    ...scalarFields
+      .filter((name) => before[name] !== after[name] || (name === 'kind' && isRetyped))
+      .map((name) => ({
+        label: titles[name],
+        old: format(before, name),
+        now: format(after, name),
+      })),
+    ...listFields
+      .map(([name, read]) => ({ label: titles[name], old: read(before), now: read(after) }))
+      .filter(({ old, now }) => old.join('\n') !== now.join('\n')),
+    ...listCustomChanges(compared),
+  ]
+}
+
+function ValueDifference({ old, now }: FieldChange): Child {
+  if (typeof old === 'string' && typeof now === 'string')
+    return <bdi>{raw(diffPlainText(old, now).inline)}</bdi>
+  return [...new Set([old, now].flat())].sort().map((each) => {
+    const Tag = !now.includes(each) ? 'del' : old.includes(each) ? 'span' : 'ins'
+    return (
+      <>
+        <Tag class="tag">{each}</Tag>{' '}
+      </>
+    )
+  })
+}
+
+/** @param props.ifSame - the message to show if no field differs. */
+export function FieldDifferences({
+  ifSame,
+  ...compared
+}: ComparedFields & { readonly ifSame?: string | undefined }): Child {
+  const changes = listFieldChanges(compared)
+  if (changes.length === 0) return ifSame === undefined ? null : <p class="empty">{ifSame}</p>
   return (
     <dl class="fields">
-      {changed.map((name) => (
-        <Field name={name}>
-          <bdi>{raw(diffPlainText(fieldText(before, name), fieldText(after, name)).inline)}</bdi>
-        </Field>
-      ))}
-      {changedSets.map(({ name, old, now }) => (
-        <Field name={name}>
-          {[...new Set([...old, ...now])].sort().map((each) => {
-            const Tag = !now.includes(each) ? 'del' : old.includes(each) ? 'span' : 'ins'
-            return (
-              <>
-                <Tag class="tag">{each}</Tag>{' '}
-              </>
-            )
-          })}
-        </Field>
+      {changes.map((change) => (
+        <div>
+          <dt>{change.label}</dt>
+          <dd>
+            <ValueDifference {...change} />
+          </dd>
+        </div>
       ))}
     </dl>
   )
@@ -172,11 +242,6 @@ export function FieldDifferences({ before, after }: Record<'before' | 'after', P
 
 /** All comparable fields, including optional ones. */
 type ChangedName = PostFieldName | 'relations' | 'data'
-
-/** The field's name as a heading. */
-function fieldTitle(name: ChangedName, { diff }: AdminMessages): string {
-  return diff.titles[name]
-}
 
 /**
  * The field's name for use in a sentence, such as "the title".

@@ -6,6 +6,7 @@
 import type { Child } from 'hono/jsx'
 
 import { defaultFields, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
+import type { ContentType } from '../../../../../buckets/sites/content-types.ts'
 import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { WorkingCopyView } from '../../../../store/blog/blog.ts'
@@ -37,6 +38,7 @@ import { readSnapshotExcerpt } from './snapshot-excerpt.ts'
 const excerptsMax = 30
 
 function Comparison(props: {
+  readonly kinds: readonly ContentType[]
   readonly copy: WorkingCopyView
   readonly before: PostFields
   readonly after: PostFields
@@ -45,7 +47,9 @@ function Comparison(props: {
   readonly button: Record<'name' | 'value' | 'label', string> | undefined
   readonly hint: string
 }): Child {
-  const { copy, before, after, conflicts } = props
+  const { copy, before, after, kinds, conflicts } = props
+  const isTextSame =
+    before.body === after.body && !copy.overlaps.some(({ field }) => field === 'body')
   const { sameContent } = useAdminMessages().compare
   return (
     <>
@@ -58,12 +62,11 @@ function Comparison(props: {
           <p class="hint">{props.hint}</p>
         </Form>
       )}
-      <FieldDifferences before={before} after={after} />
-      {before.body === after.body && !copy.overlaps.some(({ field }) => field === 'body') ? (
-        <p class="empty">{sameContent}</p>
-      ) : (
-        <InlineComparison rows={props.rows} />
-      )}
+      <FieldDifferences
+        {...{ before, after, kinds }}
+        ifSame={isTextSame ? sameContent : undefined}
+      />
+      {isTextSame ? null : <InlineComparison rows={props.rows} />}
       {conflicts.map((conflict) => (
         <article class="conflict">
           <ConflictVersions conflict={conflict} />
@@ -97,6 +100,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
   if (copy === undefined || (snapshotId === undefined && !copy.isChanged))
     return render(messages.unpublished, <p class="empty">{messages.unchanged}</p>)
 
+  const { kinds } = web.layoutCache.cached().settings
   const saved = post ?? { ...defaultFields, author: copy.values.author }
   // The page offers to discard the changes, so it shows joined text rather than no changes.
   const current = previewFields(web, getShownValues(copy, copy.values), saved)
@@ -112,6 +116,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
       <Comparison
         copy={copy}
         conflicts={conflicts}
+        kinds={kinds}
         before={saved}
         after={current}
         rows={await compareBodies(context, saved, current)}
@@ -129,6 +134,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
     <Comparison
       copy={copy}
       conflicts={conflicts}
+      kinds={kinds}
       before={current}
       after={restored}
       rows={await compareBodies(context, current, restored)}

@@ -67,6 +67,7 @@ async function renderChanges(context: AdminFormContext, post: Consequences): Pro
   const { base, next } = post
   if (base === undefined) return null
   const { autosaves } = context.locale.admin
+  const { kinds } = context.web.layoutCache.cached().settings
   // The summary shows the status and the date, but not that the date has changed since the user saw it.
   const { publishedAt } = post.save.reviewed ?? next
   const before = { ...base, status: next.status, publishedAt }
@@ -74,7 +75,7 @@ async function renderChanges(context: AdminFormContext, post: Consequences): Pro
   return (
     <details class="changes" open={base.title + base.body !== ''}>
       <summary>{autosaves.viewChanges}</summary>
-      <FieldDifferences before={before} after={next} />
+      <FieldDifferences before={before} after={next} kinds={kinds} />
       <InlineComparison rows={await compareBodies(context, before, next)} />
     </details>
   )
