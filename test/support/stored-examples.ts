@@ -55,6 +55,7 @@ const locations: Readonly<Record<string, string>> = {
   'sites-shared-document.json': `sites/together/${post}/${revision}`,
   'sites-shared-scan.json': 'sites/follower/recent',
   'sites-snapshot.json': `sites/together/${post}/snapshot-f6d331f28472914f203c7ca7`,
+  'sites-snapshot-replaced.json': `sites/together/${post}/snapshot-0b7c41d2e95a3f6810c4d7e2`,
   'sites-subscriber.json': `sites/subscribers/${emailHash}`,
   'sites-webhook-outbox.json': `sites/webhooks/${webhook}/outbox`,
   'sites-webhook-tests.json': `sites/webhooks/${webhook}/tests`,

@@ -1,12 +1,20 @@
 /** Prepares the entries that `merge-entries.ts` merges, and applies its results to a working copy's document. */
 
-import type * as Y from 'yjs'
+import * as Y from 'yjs'
 
+import { sortedUnique } from '../../../buckets/lattice.ts'
 import { isSameHeads } from '../../common/blog/heads.ts'
-import { removeFieldEntries, writeFieldEntries } from '../../common/collaboration/document.ts'
+import {
+  getFieldArray,
+  getWriters,
+  isFieldEntry,
+  removeFieldEntries,
+  writeFieldEntries,
+} from '../../common/collaboration/document.ts'
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
 import type { WorkingCopyEdit } from '../blog/blog.ts'
 import { formatBase, type Base, type SavedContent } from './base.ts'
+import type { Content, ReplacedContent } from './content.ts'
 import type { FieldMerge } from './merge-entries.ts'
 
 /**
@@ -47,14 +55,42 @@ export function writeMergedFields(doc: Y.Doc, base: Base, merges: readonly Field
     )
 }
 
-/** As many sets of fields as it takes to hold every overlapping value. */
-export function listOverlappingFields(merges: readonly FieldMerge[]): readonly FieldValues[] {
-  const length = merges.reduce((max, { overlaps }) => Math.max(max, overlaps.length), 0)
-  return Array.from({ length }, (_, at) =>
-    Object.fromEntries(
-      merges.flatMap(({ name, overlaps }) =>
-        overlaps.slice(at, at + 1).map((value) => [name, value] as const),
-      ),
-    ),
-  )
+/** The accounts that wrote each entry, by `[name, value]` as JSON. An entry that a server wrote has none. */
+function readEntryAuthors(doc: Y.Doc): ReadonlyMap<string, readonly string[]> {
+  const authors = new Map<string, string[]>()
+  for (const { id, content, deleted } of Y.getTypeChildren(getFieldArray(doc))) {
+    const account = getWriters(doc).get(String(id.client))
+    if (deleted || typeof account !== 'string') continue
+    for (const [name, value] of content.getContent().filter(isFieldEntry))
+      authors.getOrInsert(JSON.stringify([name, value]), []).push(account)
+  }
+  return authors
+}
+
+/** Variants of `before` with the values that lose, each for the authors of those values. Call before `writeMergedFields`. */
+export function listReplacedContent(
+  doc: Y.Doc,
+  before: Content,
+  merges: readonly FieldMerge[],
+): readonly ReplacedContent[] {
+  if (merges.length === 0) return []
+  const authorsByEntry = readEntryAuthors(doc)
+  const variants = new Map<string, ReplacedContent>()
+  for (const { name, value: kept, overlaps } of merges) {
+    for (const [at, value] of overlaps.entries()) {
+      const authors = sortedUnique(authorsByEntry.get(JSON.stringify([name, value])) ?? [])
+      // A variant can hold only one value of each field.
+      const key = JSON.stringify([at, authors])
+      const { changes, replacedBy }: ReplacedContent = variants.get(key) ?? before
+      variants.set(key, {
+        ...before,
+        changes: { ...changes, [name]: value },
+        // If the author is unknown, all writers are told, but not that the value was theirs.
+        ...(authors.length === 0
+          ? { replacedBy: {} }
+          : { replacedBy: { ...replacedBy, [name]: kept }, offeredTo: authors }),
+      })
+    }
+  }
+  return [...variants.values()]
 }

@@ -16,7 +16,7 @@ import { ignoreStoreError } from '../../common/errors.ts'
 import { findFootnotes } from '../../content/syntax/footnotes.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
-import type { Content } from './content.ts'
+import type { Content, ReplacedContent } from './content.ts'
 import type { CopyDocument } from './copy-document.ts'
 import { expandOverlaps } from './overlaps/snapshot-overlaps.ts'
 import { parseVersion } from './versions.ts'
@@ -72,7 +72,7 @@ export class SnapshotLog {
   /** Does nothing if the content is already saved as a revision. */
   take(
     reason: SnapshotEntry['reason'],
-    { changes: joined, base, isChanged, overlaps, ...content }: Content,
+    { changes: joined, base, isChanged, overlaps, replacedBy, ...content }: ReplacedContent,
     details: Partial<Pick<SnapshotEntry, 'offeredTo' | 'ends' | 'isOverlap'>> = {},
   ): void {
     if (!isChanged) return
@@ -84,6 +84,7 @@ export class SnapshotLog {
       basedOn: base.heads,
       writers,
       ...(overlaps.length > 0 && { overlaps: expanded.overlaps }),
+      ...(replacedBy && { replacedBy }),
     }
     // Servers that take the same snapshot choose the same id.
     const id = hashId([reason, value, details.offeredTo ?? [], details.ends ?? '']).slice(0, 24)

@@ -44,7 +44,7 @@ describe.each<[string, () => Promise<unknown>]>([
       ann.recover(backup)
     },
   ],
-])('a field that was changed %s', (_, deliver) => {
+])('a field that was changed %s', (when, deliver) => {
   test.each([
     ['tags', 'farm, old, Ann', 'ben, farm', 'Ann, ben, farm', 0],
     ['aliases', '/ann', '/ben', '/ann\n/ben', 0],
@@ -59,9 +59,12 @@ describe.each<[string, () => Promise<unknown>]>([
     await deliver()
     await ann.sync()
     expect(ann.fields()[name]).toBe(merged)
-    const snapshots = await servers.readOffers('ann')
-    expect(snapshots).toHaveLength(overlaps)
-    if (overlaps > 0) expect([merged, snapshots[0]?.[name]]).toContain(anns)
+    // If Ben's value is saved, only Ann has unsaved input to be told about.
+    const [told, other, value] =
+      merged === anns && when.includes('unsaved') ? ['ben', 'ann', bens] : ['ann', 'ben', anns]
+    const snapshots = await servers.readOffers(told)
+    expect(snapshots.map((each) => each?.[name])).toEqual(overlaps > 0 ? [value] : [])
+    expect(await servers.readOffers(other)).toEqual([])
   })
 })
 
@@ -84,7 +87,7 @@ describe('a form without its document, from before a save,', () => {
   ])('merges %s %j and %j into %j', async (name, anns, bens, merged, overlaps) => {
     expect(await submit(name, anns, bens)).toBe(merged)
     const snapshots = await servers.readOffers('ann')
-    expect(snapshots.map((snapshot) => snapshot[name])).toEqual(Array(overlaps).fill(anns))
+    expect(snapshots.map((snapshot) => snapshot?.[name])).toEqual(Array(overlaps).fill(anns))
   })
 
   test.each([

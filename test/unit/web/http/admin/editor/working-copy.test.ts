@@ -83,6 +83,145 @@ async function append(as: Session, text: string) {
   return tab
 }
 
+test('undoing a bulk publication keeps the date that the draft had only autosaved', async () => {
+  useNewId()
+  await app.blog.posts.create({ title: 'Draft', status: 'draft' }, { by: 'ann', id })
+  const tab = await openTab(ann)
+  tab.set('at', '2020-05-01T09:00')
+  await tab.sync()
+  const send = (form: Record<string, string> | URLSearchParams) =>
+    app.form('/admin/posts', form, ann)
+  const done = await confirmIfAsked(await send(await bulkPublishForm(app.blog, id)), send)
+  expect((await readPost()).status).toBe('published')
+  await send({
+    undo: new URLSearchParams(done.headers.get('location')!.split('?')[1]).get('done')!,
+  })
+  expect(await readPost()).toMatchObject({
+    status: 'draft',
+    publishedAt: '2020-05-01T09:00:00.000Z',
+  })
+})
+
+describe('custom fields', () => {
+  const data = { town: 'Kiel', startDate: '2031-05-08T10:00:00.000Z', seats: 10 }
+  beforeEach(async () => {
+    const properties = {
+      town: { type: 'string', title: 'Venue' },
+      startDate: { type: 'string', format: 'date-time', title: 'Starts' },
+      seats: { type: 'integer', title: 'Seats' },
+      isFree: { type: 'boolean', title: 'Free entry' },
+      acts: { type: 'array', items: { type: 'string' }, title: 'Acts' },
+    } as const
+    const kinds = [
+      { name: 'event', schema: { type: 'object', title: 'Event', properties } },
+    ] as const
+    await app.blog.changeSettings({ timeZone: 'Asia/Tokyo', kinds }, 'ann')
+    await editByApi({ type: 'event', data })
+  })
+
+  /** Each row of a comparison, as its label and its old and new text. */
+  const readRows = (html: string) =>
+    [...html.matchAll(/<dt>([^<]*)<\/dt><dd><bdi>(.*?)<\/bdi>/gs)].map(([, label, diff = '']) => [
+      label,
+      ...[/<ins>.*?<\/ins>/gs, /<del>.*?<\/del>/gs].map((other) =>
+        plainText(diff.replace(other, '').replace(/<[^>]*>/g, '')).trim(),
+      ),
+    ])
+  async function compareWith(input: PostInput): Promise<string> {
+    const { revision } = await readPost()
+    const { post } = (await editByApi(input))!
+    return show(`${path}/compare?a=${revision}&b=${post.revision}`)
+  }
+
+  test('are compared one by one, with their labels and the site’s time', async () => {
+    const changed = { startDate: '2031-05-08T11:00:00.000Z', isFree: true, town: '<i>Ulm' }
+    const html = await compareWith({ data: { ...data, ...changed } })
+    expect(readRows(html)).toEqual([
+      ['Venue', 'Kiel', '<i>Ulm'],
+      ['Starts', 'May 8, 2031, 19:00 GMT+9', 'May 8, 2031, 20:00 GMT+9'],
+      ['Free entry', 'no', 'yes'],
+    ])
+    expect(html).not.toContain('identical')
+    expect(await findHtmlErrors(html)).toEqual([])
+    expect(await compareWith({})).toContain('The revisions are identical')
+  })
+
+  test('are compared if only a list’s order, an undeclared field or the type differs', async () => {
+    await editByApi({ data: { acts: ['Choir', 'Band'] } })
+    const reordered = await compareWith({ data: { acts: ['Band', 'Choir'], old: 1 } })
+    expect(readRows(reordered)).toEqual([
+      ['Acts', 'Choir Band', 'Band Choir'],
+      ['old', '', '1'],
+    ])
+    await editByApi({ data: {} })
+    expect(readRows(await compareWith({ type: '' }))).toEqual([['Type', 'Event', 'Post']])
+  })
+
+  test('are compared in the unpublished changes and on the publish step', async () => {
+    const tab = await openTab(ben)
+    tab.set('data.event.seats', '12')
+    await tab.sync()
+    const form = await readForm()
+    form.set('do', 'keep')
+    const step = await (await app.form(path, form, ann)).text()
+    for (const html of [await show(`${path}/changes`), step]) {
+      expect(readRows(html)).toEqual([['Seats', '10', '12']])
+      expect(html).not.toContain('identical')
+    }
+  })
+
+  const readNotice = async (as: Session) =>
+    /Another edit changed.*?<p class="acts">/s
+      .exec(await show(path, as))?.[0]
+      .replace(/<[^>]*>/g, '')
+
+  test('that two people changed are reported only to the one whose value lost', async () => {
+    const [anns, bens] = [await openTab(ann), await openTab(ben)]
+    anns.set('data.event.town', 'Ulm')
+    bens.set('data.event.town', 'Bonn')
+    await anns.sync()
+    await bens.sync()
+    const kept = bens.fields()['data.event.town']
+    const [winner, loser, lost] = kept === 'Ulm' ? [ann, ben, 'Bonn'] : [ben, ann, 'Ulm']
+    expect(await readNotice(loser)).toContain(
+      `Venue: your value “${lost}” was replaced by “${kept}”.`,
+    )
+    expect(await readNotice(winner)).toBeUndefined()
+    expect(await findHtmlErrors(await show(path, loser))).toEqual([])
+  })
+
+  test('are not reported as replaced to the author whose Update then made them current', async () => {
+    const [anns, bens] = [await readForm(ann), await readForm(ben)]
+    for (const [form, as, town] of [
+      [anns, ann, 'Ulm'],
+      [bens, ben, 'Bonn'],
+    ] as const) {
+      form.set('data.event.town', town)
+      form.set('do', 'keep')
+      await submit(form, as)
+    }
+    expect((await readPost()).data).toMatchObject({ town: 'Bonn' })
+    expect(await readNotice(ben)).toBeUndefined()
+    expect(plainText(await show(path, ann))).toMatch(/changed the field “Venue”.*Ulm.*Bonn/)
+  })
+
+  test('that a save replaced are each reported to their own author', async () => {
+    for (const [as, name, value] of [
+      [ann, 'data.event.startDate', '2031-05-09T09:00'],
+      [ben, 'data.event.seats', '12'],
+    ] as const) {
+      const tab = await openTab(as)
+      tab.set(name, value)
+      await tab.sync()
+    }
+    await editByApi({ data: { ...data, seats: 20, startDate: '2031-06-01T00:00:00.000Z' } })
+    expect(await readNotice(ann)).toMatch(
+      /\)\.Starts: your value “May 9, 2031, 09:00 GMT\+9” was replaced by “Jun 1, 2031, 09:00 GMT\+9”\.$/,
+    )
+    expect(await readNotice(ben)).toMatch(/\)\.Seats: your value “12” was replaced by “20”\.$/)
+  })
+})
+
 describe('an edit conflict', () => {
   const edited = (word: string) => body.replace('typo', word)
   const readBody = async () => (await app.blog.workingCopies.read(id, 'UTC'))?.values.body
