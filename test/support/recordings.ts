@@ -33,6 +33,28 @@ export function m4aRecording(isTruncated = false): Buffer {
   ])
 }
 
+/** Has keyed tags: in `udta` as ffmpeg writes them, or directly in `moov` as QuickTime does. The third tag has no key. */
+export function keyedM4aRecording(writer: 'ffmpeg' | 'QuickTime'): Buffer {
+  const names = ['com.apple.quicktime.location.ISO6709', 'title']
+  const keys = names.map((name) => box('mdta', latin1(name)))
+  const tags = [position, title, position].map((text, index) =>
+    box(
+      `\0\0\0${String.fromCharCode(index + 1)}`,
+      box('data', latin1(`\0\0\0\x01\0\0\0\0${text}`)),
+    ),
+  )
+  const parts = [box('keys', latin1('\0\0\0\0\0\0\0\x02'), ...keys), box('ilst', ...tags)]
+  const meta =
+    writer === 'ffmpeg'
+      ? box('udta', box('meta', Buffer.alloc(4), ...parts))
+      : box('meta', ...parts)
+  return Buffer.concat([
+    box('ftyp', latin1('M4A \0\0\0\0isommp42')),
+    box('mdat', latin1(samples)),
+    box('moov', meta),
+  ])
+}
+
 export function mp3Recording(version: 2 | 3 | 4): Buffer {
   const frame = (id: string, body: string): string => {
     const size = `\0\0${String.fromCharCode(body.length)}`

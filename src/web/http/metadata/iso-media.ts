@@ -40,6 +40,11 @@ async function* readBoxes(file: FileWindow, from: number, end: number): AsyncGen
   }
 }
 
+/** How much of a tag's name is checked. */
+const tagNameBytesMax = 256
+/** Bounds the memory for a file's keyed tags. Later ones are stripped. */
+const keysMax = 1_000
+
 const strippedBoxes: ReadonlySet<string> = new Set(['', 'uuid', 'udta', 'free', 'skip'])
 
 function stripBox({ name, at, body, end }: Box): readonly Patch[] {
@@ -68,35 +73,62 @@ async function* moviePatches(
 ): AsyncGenerator<Patch> {
   for await (const box of readBoxes(file, movie.body, movie.end)) {
     if (keepsTags && box.name === 'udta') yield* userDataPatches(file, box.body, box.end)
+    else if (keepsTags && box.name === 'meta') yield* tagListPatches(file, box)
     else if (strippedBoxes.has(box.name) || box.name === 'meta') yield* stripBox(box)
     else if (box.name === 'trak') yield* moviePatches(file, box, false)
   }
 }
 
-/** Keeps only chapters and iTunes tags: `udta{ chpl meta{ hdlr ilst } }`. */
+/** Keeps only chapters and tags: `udta{ chpl meta }`. */
 async function* userDataPatches(
   file: FileWindow,
   from: number,
   end: number,
 ): AsyncGenerator<Patch> {
   for await (const box of readBoxes(file, from, end)) {
-    if (box.name === 'meta') {
-      // QuickTime omits the version and flags.
-      const hasVersion = (await file.read(box.body, 4)).every((byte) => byte === 0)
-      for await (const child of readBoxes(file, box.body + (hasVersion ? 4 : 0), box.end)) {
-        if (child.name === 'ilst') yield* tagPatches(file, child)
-        else if (child.name !== 'hdlr') yield* stripBox(child)
-      }
-    } else if (box.name !== 'chpl') yield* stripBox(box)
+    if (box.name === 'meta') yield* tagListPatches(file, box)
+    else if (box.name !== 'chpl') yield* stripBox(box)
   }
 }
 
-async function* tagPatches(file: FileWindow, list: Box): AsyncGenerator<Patch> {
+/** Keeps iTunes tags and QuickTime's keyed tags, except locations: `meta{ hdlr keys ilst }`. */
+async function* tagListPatches(file: FileWindow, meta: Box): AsyncGenerator<Patch> {
+  // QuickTime omits the version and flags.
+  const hasVersion = (await file.read(meta.body, 4)).every((byte) => byte === 0)
+  let keptKeys: ReadonlySet<number> | undefined
+  for await (const box of readBoxes(file, meta.body + (hasVersion ? 4 : 0), meta.end)) {
+    if (box.name === 'ilst') yield* tagPatches(file, box, keptKeys)
+    else if (box.name === 'keys' && keptKeys === undefined) keptKeys = yield* keyPatches(file, box)
+    else if (box.name !== 'hdlr') yield* stripBox(box)
+  }
+}
+
+/** @returns the numbers, from 1, of the keys that name no location. */
+async function* keyPatches(file: FileWindow, keys: Box): AsyncGenerator<Patch, Set<number>> {
+  const kept = new Set<number>()
+  let number = 0
+  // The version, flags and count come first.
+  for await (const key of readBoxes(file, keys.body + 8, keys.end)) {
+    number += 1
+    const name = await file.read(key.body, Math.min(key.end - key.body, tagNameBytesMax))
+    if (key.name === '') yield* stripBox(key)
+    else if (number <= keysMax && !isLocationTag(name.toString('latin1'))) kept.add(number)
+  }
+  return kept
+}
+
+async function* tagPatches(
+  file: FileWindow,
+  list: Box,
+  keptKeys: ReadonlySet<number> | undefined,
+): AsyncGenerator<Patch> {
   for await (const tag of readBoxes(file, list.body, list.end)) {
-    // A free-form tag has its name before its data. A numbered one refers to the `keys` box, which is stripped.
+    // A keyed tag has its key's number in place of a name.
+    if (tag.name !== '' && keptKeys?.has(Buffer.from(tag.name, 'latin1').readUInt32BE())) continue
+    // A free-form tag has its name before its data.
     const start = await file.read(
       tag.body,
-      tag.name === '----' ? Math.min(tag.end - tag.body, 256) : 0,
+      tag.name === '----' ? Math.min(tag.end - tag.body, tagNameBytesMax) : 0,
     )
     const [freeName = ''] = start.toString('latin1').split('data\0', 1)
     if (

@@ -17,6 +17,7 @@ import {
 } from '../../../support/photos.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 import {
+  keyedM4aRecording,
   m4aRecording,
   mp3Recording,
   oggRecording,
@@ -135,6 +136,8 @@ describe('a served recording', () => {
   test.each([
     ['M4A', m4aRecording()],
     ['truncated M4A', m4aRecording(true)],
+    ['M4A with ffmpeg’s keyed tags', keyedM4aRecording('ffmpeg')],
+    ['M4A with QuickTime’s keyed tags', keyedM4aRecording('QuickTime')],
     ['MP3 with ID3v2.2', mp3Recording(2)],
     ['MP3 with ID3v2.3', mp3Recording(3)],
     ['MP3 with ID3v2.4', mp3Recording(4)],
