@@ -44,7 +44,7 @@ export interface MediaValue {
   readonly contentType: string
   /** Raised by an upload that restores the deleted file, whose names replace those of lower generations. Absent means 0. */
   readonly generation?: number | undefined
-  /** File names it was uploaded under in this generation, sorted. */
+  /** Its names in this generation, sorted. Concurrent first uploads each add one, as did every upload up to 0.7.0. */
   readonly names: readonly string[]
   /** The file name in its short URL (`urls.ts`). Absent if it has only a long URL. */
   readonly shortName?: string | undefined

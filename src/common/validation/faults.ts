@@ -48,6 +48,7 @@ export const faults = {
   otherWriter: 'You are now signed in as {name}, but you made these changes as {writer}.',
 
   fileEmpty: 'the file is empty',
+  fileDeleted: 'This file was deleted from the media library. Ask an editor to upload it again.',
   fileSize: 'The maximum file size is {size} MB ({bytes} bytes).',
   filesComing: 'other uploads are in progress; try again shortly',
   heic: 'Most browsers cannot display HEIC. Save the photo as JPEG and upload it again.',

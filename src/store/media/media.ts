@@ -96,6 +96,7 @@ export function openMedia(options: StoreCore): StoredMedia {
         const isRetry = uploadKeys?.some((key) => known?.uploadKeys?.includes(key)) === true
         const mustRestore = !isRetry && by !== systemActors.importer
         const restores = mustRestore && isDeletedFile(known)
+        if (restores) input.assertMayRestore?.()
         if (mustRestore && mayBeDeleted && !restores) {
           throw new OperationError(
             'BLOG_UNSETTLED',
@@ -104,11 +105,13 @@ export function openMedia(options: StoreCore): StoredMedia {
         }
         const uploaders = [...(known ? listUploaders(known) : []), ...(isByToken ? [] : [by])]
         const generation = restores ? (known?.generation ?? 0) + 1 : known?.generation
+        let names: readonly string[] = [name]
+        // defence: copy-keeps-file-name
+        if (known !== undefined && !restores) names = known.names
         return {
           contentType,
-          // A retry or an import may carry the name under which the file was deleted.
-          generation: mustRestore ? generation : undefined,
-          names: [name],
+          generation,
+          names,
           added: { atMs: clock.nowMs(), by },
           uploaders: by === systemActors.importer ? undefined : sortedUnique(uploaders),
           pixels: size && [size.width, size.height],
@@ -116,8 +119,8 @@ export function openMedia(options: StoreCore): StoredMedia {
           deleted: restores ? writeDeleted(known, false, by) : undefined,
         }
       }
-      const { value, isNew } = await storeFile(options, input.bytes, describe, (hash) =>
-        claimShortName(options, { hash, name }),
+      const { value, isNew } = await storeFile(options, input.bytes, describe, (file) =>
+        claimShortName(options, file),
       )
       return { file: toMediaFile(value), isNew }
     },
@@ -143,12 +146,7 @@ export function openMedia(options: StoreCore): StoredMedia {
         options,
         bytes,
         () => value,
-        async (hash) => {
-          const { shortName, names } = value
-          if (shortName === undefined) return undefined
-          const claimedName = await claimShortName(options, { hash, name: names[0] ?? '' })
-          return claimedName && shortName
-        },
+        async (file) => value.shortName && (await claimShortName(options, file)) && value.shortName,
       )
       await addRedirects(objects, value.hash, value.formerly ?? [])
       return stored

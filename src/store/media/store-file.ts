@@ -41,7 +41,7 @@ export async function storeFile(
   options: StoreCore,
   bytes: Uint8Array,
   describe: (known: MediaValue | undefined, mayBeDeleted: boolean) => FileMetadata,
-  shorten: (hash: string) => Promise<string | undefined>,
+  shorten: (file: { readonly hash: string; readonly name: string }) => Promise<string | undefined>,
 ): Promise<Stored> {
   const { objects, clock } = options
   const hash = await hashIncrementally(bytes, clock)
@@ -66,7 +66,8 @@ export async function storeFile(
     })
   }
   const isRenamed = (generation ?? 0) > (known?.generation ?? 0)
-  const shortName = (isRenamed ? undefined : known?.shortName) ?? (await shorten(hash))
+  const shortName =
+    (isRenamed ? undefined : known?.shortName) ?? (await shorten({ hash, name: names[0] ?? '' }))
   const { value, isWritten } = await objects.mergeInto(mediaBucket, hash, {
     schema: 1,
     hash,

@@ -59,7 +59,7 @@ describe('media files', () => {
     expect((riak.counts()['get'] ?? 0) - before).toBe(1)
   })
 
-  test('a repeated upload is deduplicated and only adds its name and uploader', async () => {
+  test('a repeated upload is deduplicated and only adds its uploader', async () => {
     const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
@@ -70,8 +70,9 @@ describe('media files', () => {
     expect(riak.counts()['put']).toBe(puts)
     const again = await blog.media.put({ ...metadata, bytes: imageBytes(10), by: 'bob' })
     expect(again).toEqual({ file, isNew: false })
-    await blog.media.put({ ...metadata, bytes: imageBytes(10), name: 'b.png' })
-    expect(riak.counts()['put']).toBe(puts! + 2)
+    const copy = await blog.media.put({ ...metadata, bytes: imageBytes(10), name: 'A.png' })
+    expect(copy).toEqual({ file, isNew: false })
+    expect(riak.counts()['put']).toBe(puts! + 1)
   })
 
   test('reads distinguish a missing chunk, a corrupt chunk and an unknown hash', async () => {
@@ -133,7 +134,7 @@ describe('a short media URL', () => {
     await riak.delete({ type: 'media', bucket: 'blog', key: `short/${digits(file)}` })
     expect((await blog.media.open(file.hash))?.shortName).toBeUndefined()
     const again = await blog.media.put({ ...metadata, bytes: imageBytes(10), name: 'b.png' })
-    expect(again.file.shortName).toBe(`b-${digits(file)}.png`)
+    expect(again.file.shortName).toBe(file.shortName)
     expect((await (await blogOn(riak)).media.open(digits(file)))?.hash).toBe(file.hash)
   })
 

@@ -7,6 +7,7 @@
 
 import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { sanitiseFileName, isHeic, sniffContentType } from '../../../../buckets/media/file-types.ts'
+import { hasRole, type Role } from '../../../common/blog/roles.ts'
 import { InvalidInputError, OperationError } from '../../../common/errors.ts'
 import { reason } from '../../../common/validation/faults.ts'
 import { limits } from '../../../common/limits.ts'
@@ -109,15 +110,20 @@ function selectFiles(parts: readonly FormPart[]): readonly UploadedFile[] {
   )
 }
 
+type UploadOptions = Pick<Parameters<Media['put']>[0], 'idempotencyKey' | 'isByToken'> & {
+  readonly role?: Role | 'none' | undefined
+}
+
 /**
  * Stores a file with its sniffed type.
- * @throws WebError BLOG_NOT_MEDIA; InvalidInputError for an empty file.
+ * @param options.role - the uploader's role. API tokens and the library have none, and may restore a deleted file.
+ * @throws WebError BLOG_NOT_MEDIA or BLOG_ROLE_TOO_LOW; InvalidInputError for an empty file.
  */
 export async function storeUpload(
   media: Pick<Media, 'put'>,
   { name, bytes }: UploadedFile,
   by: string,
-  options: Pick<Parameters<Media['put']>[0], 'idempotencyKey' | 'isByToken'> = {},
+  { role, ...options }: UploadOptions = {},
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
   // defence: file-type-detection
@@ -133,6 +139,11 @@ export async function storeUpload(
     by,
     size,
     ...options,
+    assertMayRestore() {
+      // defence: only-editors-restore-files
+      if (role !== undefined && !hasRole(role, 'editor'))
+        throw new WebError('BLOG_ROLE_TOO_LOW', reason('fileDeleted'))
+    },
   })
 }
 

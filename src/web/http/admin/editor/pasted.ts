@@ -28,7 +28,9 @@ export function copyImage({ web, c, form, signedIn }: AdminFormContext): Promise
       throw new WebError('BLOG_NOT_MEDIA', bytes?.reason ?? 'this server downloads no files')
     }
     const upload = { name: fileNameFromUrl(url) ?? 'picture', bytes }
-    const { file } = await storeUpload(web.blog.media, upload, signedIn.name)
+    const { file } = await storeUpload(web.blog.media, upload, signedIn.name, {
+      role: signedIn.role,
+    })
     return c.json(toMediaJson(file))
   })
 }

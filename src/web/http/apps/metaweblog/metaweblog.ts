@@ -117,6 +117,7 @@ const newMediaObject: MethodHandler = async ({ web, holder }, [struct]) => {
   const sent = { name, bytes: Buffer.from(bits, 'base64') }
   const { file } = await storeUpload(web.blog.media, sent, holder.name, {
     isByToken: holder.app === undefined,
+    role: holder.app?.account.role,
   })
   return { url: web.links.absolute(mediaPath(file)), file: file.name, type: file.contentType }
 }
