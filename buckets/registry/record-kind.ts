@@ -20,6 +20,7 @@ export const exportedTypes = [
   'comments',
   'media',
   'sites',
+  'authors',
   'counters',
   'quarantine',
 ] as const
@@ -40,6 +41,7 @@ export type CustomExportName =
   | 'working-copy'
   | 'snapshot'
   | 'subscriber'
+  | 'account'
   | 'file'
   | 'quarantined-value'
   | 'spam-counter'
@@ -62,7 +64,7 @@ interface Kept {
 /**
  * A kind declares its owner, and what erasing a post or a person does with it. Erasure cannot keep the data of its target.
  *
- * An export without addresses omits the records of a `person`. A migration omits those of the `cluster`.
+ * An export without addresses omits the records of a `person`, except closed usernames. A migration omits those of the `cluster`.
  */
 type OwnerRule =
   | {

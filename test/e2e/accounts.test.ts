@@ -1,4 +1,5 @@
 /** Account creation by setup link and by CLI, and the absence of secrets from the log. */
+import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { FormBrowser } from '../support/form-browser.ts'
 import { type RunningServer, run, runToEnd, serve, stage, until } from '../support/program.ts'
@@ -162,6 +163,14 @@ describe('accounts', () => {
       1,
       expect.stringContaining('there is no account "ben"'),
     ])
+  }, 240_000)
+
+  test('after a restore, author add warns about a name that owns posts', async () => {
+    const exported = fileURLToPath(new URL('../golden/blog/closed-account.zip', import.meta.url))
+    expect((await runToEnd(['import', exported], env())).output).toContain('closed accounts:')
+    const add = ['author', 'add', 'ann', '--role', 'admin']
+    const { code, output } = await runToEnd(add, env(), { input: `${password}\n` })
+    expect([code, output]).toEqual([0, expect.stringMatching(/ann owns \d+ posts from before/)])
   }, 240_000)
 
   test('no setup link is printed when RIAK_NODES is set', async () => {

@@ -190,6 +190,7 @@ describe('an export that an earlier version wrote', () => {
     '0.5.0.zip',
     '0.6.0.zip',
     '0.7.0.zip',
+    'closed-account.zip',
   ])('%s restores the entire blog, and a second restore writes nothing', async (name) => {
     const { blog } = await newBlog()
     onTestFinished(() => blog.stop())
@@ -204,6 +205,13 @@ describe('an export that an earlier version wrote', () => {
     const [created, updated, unchanged, lost] = sumCounts(again.report)
     expect([created, updated, lost]).toEqual([0, 0, 0])
     expect(unchanged).toBeGreaterThan(0)
+  })
+
+  test('closed-account.zip reserves the closed username', async () => {
+    const { blog } = await newBlog()
+    onTestFinished(() => blog.stop())
+    await runTestRestore(blog, golden('closed-account.zip'))
+    expect(await blog.authors.list()).toMatchObject([{ name: closedAccount, role: 'none' }])
   })
 })
 

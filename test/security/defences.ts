@@ -1048,4 +1048,30 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'if (resolution === undefined) return [link]',
     test: 'test/unit/web/http/page-invalidation.test.ts',
   },
+  'copy-keeps-file-name': {
+    against: 'Renaming somebody else’s file by uploading a copy',
+    by: 'an upload adds no name to a stored file',
+    test: 'test/unit/web/http/admin/upload-copies.test.ts',
+  },
+  'only-editors-restore-files': {
+    against: 'An author or contributor bringing back a file that an editor deleted',
+    by: 'restoring by upload needs the editor role, an API token or the library',
+    test: 'test/unit/web/http/admin/upload-copies.test.ts',
+  },
+  'restore-reserves-usernames': {
+    against: 'A new user inheriting the drafts of a closed account after a restore',
+    by: 'a restore recreates closed accounts, without credentials',
+    without: 'const stored = await options.accounts.read(closed.name)',
+    test: 'test/unit/web/http/admin/restored-usernames.test.ts',
+  },
+  'restored-owner-warning': {
+    against: 'Inviting somebody under a name that owns restored posts, without knowing it',
+    by: 'the invitation asks for confirmation',
+    test: 'test/unit/web/http/admin/restored-usernames.test.ts',
+  },
+  'export-omits-account-bytes': {
+    against: 'Leaking a password hash in an export',
+    by: 'the quarantined bytes of accounts are not exported',
+    test: 'test/unit/store/record-kinds.test.ts',
+  },
 }

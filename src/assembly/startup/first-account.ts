@@ -51,7 +51,7 @@ export async function createSetupLink(
     rm(markerPath(dataFolder), { force: true }).catch(() => undefined)
   const accounts = await blog.authors.list().catch(ignoreStoreError)
   if (accounts === undefined) return undefined
-  if (accounts.length > 0) return onDone().then(() => undefined)
+  if (accounts.some(({ isPlaceholder }) => !isPlaceholder)) return onDone().then(() => undefined)
   const { offer, token } = openSetup({ clock, random, onDone })
   return { offer, path: `/admin/setup?token=${token}` }
 }

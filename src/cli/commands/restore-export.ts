@@ -136,6 +136,7 @@ function printReport({ of, edited, broken, damage }: RestoreReport, terminal: Te
   printCounts('autosaves', of.drafts)
   printCounts('settings', of.sites)
   printCounts('subscribers', of.subscribers)
+  printCounts('closed accounts', of.authors)
   printCounts('unreadable objects', of.quarantine)
   printCounts('posts edited in Markdown files', edited)
   if (broken > 0) terminal.printStderr(`invalid records: ${broken}`)

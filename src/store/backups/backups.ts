@@ -24,7 +24,6 @@ import {
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
-import { nextClock } from '../../../buckets/lattice.ts'
 import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { hasValidHash, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
@@ -42,7 +41,7 @@ import {
   subscribers,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { ignoreUnsettled, InvalidInputError } from '../../common/errors.ts'
+import { ignoreUnsettled } from '../../common/errors.ts'
 import { systemActors } from '../../common/blog/reserved-names.ts'
 import { sha256, isId } from '../../common/encoding/ids.ts'
 import type {
@@ -68,7 +67,13 @@ import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
 import { mergeSettings, type StoredSite } from '../site/sites.ts'
-import { parseCounterRecord, parseQuarantineRecord, withKnownAddresses } from './export-records.ts'
+import { closedAccountRestorer, type StoredAccounts } from './closed-accounts.ts'
+import {
+  invalidRecord,
+  parseCounterRecord,
+  parseQuarantineRecord,
+  withKnownAddresses,
+} from './export-records.ts'
 import { ExportScan } from './export-scan.ts'
 import { isByErasedPerson, isErasedAccount, mergeImportedSubscriber } from './erased-people.ts'
 import { withStoredLogs } from './exported-copies.ts'
@@ -83,6 +88,7 @@ import { canAdoptTimeZone, hasNoPublishedPost, planSettings } from './imported-s
 import { undoImportSteps } from './undo-steps.ts'
 
 export interface BackupOptions extends StoreCore {
+  readonly accounts: StoredAccounts
   readonly history: History
   readonly source: PostSource
   readonly writer: PostWriter
@@ -220,10 +226,11 @@ const restorers: Readonly<Record<CustomExportName, Restorer>> = {
     diff: diffParsed(subscribers, diffSubscriber),
     compare: compareByMerge(subscribers, mergeImportedSubscriber),
   },
+  account: closedAccountRestorer,
   'spam-counter': {
     restore: restoreCounter,
     compare: async (options, record) =>
-      toOutcome(false, (await requiredSpamOffset(options, record)) !== undefined),
+      toOutcome(false, (await readSpamShortfall(options, record)) > 0),
   },
   'quarantined-value': { restore: restoreQuarantine, compare: () => Promise.resolve('unchanged') },
   file: {
@@ -430,35 +437,24 @@ async function restoreSubscriber(
   return outcome
 }
 
-/**
- * Computes the `spamBefore` needed to reach the export's total. Counts are not summed, so that restoring is idempotent.
- */
-async function requiredSpamOffset(
-  { counter, settings }: BackupOptions,
+/** How far the spam counter is below the export's. Counts are not summed, so that restoring is idempotent. */
+async function readSpamShortfall(
+  { counter }: BackupOptions,
   record: ExportRecord,
-): Promise<number | undefined> {
-  const total = parseCounterRecord(record)
-  if (total === undefined) throw invalidRecord(record, 'invalid counter record')
+): Promise<number> {
+  const counted = parseCounterRecord(record)
+  if (counted === undefined) throw invalidRecord(record, 'invalid counter record')
   const local = await counter.readForBackup()
-  const { spamBefore } = await settings.settings()
-  return local === undefined || local.killed + spamBefore >= total
-    ? undefined
-    : total - local.killed
+  return local === undefined ? 0 : Math.max(0, counted - local.killed)
 }
 
 async function restoreCounter(
   options: BackupOptions,
   record: ExportRecord,
-  recordSteps?: RecordImportSteps,
 ): Promise<RestoreOutcome> {
-  const value = await requiredSpamOffset(options, record)
-  if (value === undefined) return 'unchanged'
-  const spamBefore = {
-    value,
-    clock: nextClock(options.clock.nowMs(), []),
-    by: systemActors.importer,
-  }
-  return toOutcome(false, await options.settings.restore({ schema: 1, spamBefore }, recordSteps))
+  const shortfall = await readSpamShortfall(options, record)
+  if (shortfall > 0) await options.counter.restore(shortfall)
+  return toOutcome(false, shortfall > 0)
 }
 
 async function restoreQuarantine(
@@ -476,10 +472,6 @@ function parse<T>(bucket: Bucket<T>, record: ExportRecord): T {
   const parsed = bucket.parse(new TextEncoder().encode(record.json))
   if (parsed.kind === 'unreadable') throw invalidRecord(record, parsed.reason)
   return parsed.value
-}
-
-function invalidRecord(record: ExportRecord, message: string): InvalidInputError {
-  return new InvalidInputError([{ field: `${record.type}/${record.key}`, message }])
 }
 
 function mergeOutcome(merged: {

@@ -17,6 +17,7 @@ import {
 import { mapTextHashes } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
 import { quarantineKey, type QuarantineValue } from '../../../buckets/quarantine/bucket.ts'
+import { InvalidInputError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { ExportRecord } from '../blog/backup-operations.ts'
 
@@ -94,10 +95,14 @@ export function parseQuarantineRecord(
   return { ...header, copiedAtMs: header.copiedAtMs === 0 ? nowMs : header.copiedAtMs, bytes }
 }
 
-/** @returns the total number of spam comments, or undefined for an invalid record. */
+/** @returns the value of the spam counter, or undefined for an invalid record. */
 export function parseCounterRecord(exported: ExportRecord): number | undefined {
   const parsed = counterRecordSchema.safeParse(JSON.parse(exported.json))
-  return parsed.success ? parsed.data.total : undefined
+  return parsed.success ? parsed.data.counted : undefined
+}
+
+export function invalidRecord(record: ExportRecord, message: string): InvalidInputError {
+  return new InvalidInputError([{ field: `${record.type}/${record.key}`, message }])
 }
 
 const quarantineRecordSchema = z.looseObject({
@@ -111,4 +116,4 @@ const quarantineRecordSchema = z.looseObject({
   copiedAtMs: timeMsSchema,
   base64: z.base64(),
 })
-const counterRecordSchema = z.looseObject({ total: z.int().min(0).max(limits.spamBeforeMax) })
+const counterRecordSchema = z.looseObject({ counted: z.int().min(0).max(limits.spamBeforeMax) })

@@ -13,6 +13,7 @@
  * that the index is complete (`../objects/cluster-state.ts`) and write the files (`src/import-export/export`).
  */
 
+import { authors as authorBucket, readRole } from '../../../buckets/authors/bucket.ts'
 import type { Bucket, BucketType } from '../../../buckets/bucket.ts'
 import { copies, snapshotKey, snapshots } from '../../../buckets/collaboration/copies.ts'
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
@@ -34,7 +35,8 @@ import {
   type CustomExportName,
   type RecordKind,
 } from '../../../buckets/registry/record-kind.ts'
-import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
+import { subscriberObjectKey, subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import {
   prefetch,
   peekable,
@@ -56,6 +58,7 @@ import { isTimeoutOrUnmetQuorum } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import { type PostSource } from '../posts/post-source.ts'
 import type { StoredSite } from '../site/sites.ts'
+import { toClosedAccountRecord } from './closed-accounts.ts'
 import { toQuarantineRecord, withoutAddresses, withoutVisitor } from './export-records.ts'
 import { toExportedCopy } from './exported-copies.ts'
 
@@ -90,6 +93,7 @@ export class ExportScan {
     'working-copy': () => this.#workingCopies(),
     snapshot: { with: 'working-copy' },
     subscriber: () => this.#subscribers(),
+    account: () => this.#closedAccounts(),
     file: () => this.#files(),
     'quarantined-value': (_kind, request) => this.#quarantine(request),
     'spam-counter': () => this.#spamCounter(),
@@ -109,7 +113,8 @@ export class ExportScan {
 
   async *steps(request: Request): AsyncGenerator<ExportScanStep> {
     for (const kind of recordKinds) {
-      if (kind.owner === 'person' && !request.addresses) continue
+      // Posts name their owners in every export, so every export reserves the closed usernames.
+      if (kind.owner === 'person' && kind.name !== 'account' && !request.addresses) continue
       if (kind.export === 'merge') yield* this.#storedValues(kind)
       else if (kind.export === 'custom') {
         const scanner = this.#scanners[kind.name]
@@ -302,6 +307,26 @@ export class ExportScan {
     }
   }
 
+  async *#closedAccounts(): AsyncGenerator<ExportScanStep> {
+    for await (const fetched of this.#scan(authorBucket)) {
+      // Riak may still list the key of an erased account.
+      if (fetched.found === undefined && fetched.failure === undefined) continue
+      yield* this.#gaps(authorBucket, fetched)
+      const account = fetched.found?.value
+      if (account === undefined || readRole(account) !== 'none') continue
+      // An erasure closes an account before it deletes it. The tombstone reserves that name.
+      const tombstone = await this.#fetch(subscribers, subscriberObjectKey(hashEmail(account.name)))
+      if (tombstone.failure !== undefined) yield* this.#gaps(subscribers, tombstone)
+      else if (tombstone.found?.value?.erasures === undefined)
+        yield { kind: 'copy', copy: toClosedAccountRecord(account) }
+    }
+  }
+
+  /** Like `#object`, without any of the object's content. */
+  *#gaps<T>(bucket: Bucket<T>, fetched: FetchedObject<T>): Generator<ExportScanStep> {
+    yield* this.#object(bucket, fetched).filter(({ kind }) => kind === 'gap')
+  }
+
   /** Unreadable bytes in quarantine, except those of omitted kinds. They may contain addresses. */
   async *#quarantine({ addresses }: Request): AsyncGenerator<ExportScanStep> {
     if (!addresses) return
@@ -404,6 +429,8 @@ function getExportedType(bucket: BucketType): ExportRecord['type'] {
 }
 
 function isExportedKey(at: Location): boolean {
+  // defence: export-omits-account-bytes
+  if (at.type === authorBucket.type) return false
   const kind = findKind(at)
   return kind === undefined ? parseExportedType(at.type) !== undefined : isExported(kind)
 }

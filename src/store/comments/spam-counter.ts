@@ -40,6 +40,11 @@ export class SpamCounter {
     void counting.finally(() => this.#running.delete(counting))
   }
 
+  /** Like `add`, but waits for the write, and throws if it fails. */
+  async restore(amount: number): Promise<void> {
+    await this.#core.riak.updateCounter(this.#location, amount)
+  }
+
   /**
    * Uses a short timeout, because every page waits for it.
    * @returns undefined if the counter is unavailable.

@@ -506,4 +506,10 @@ export const accountSubjects = [
     await account.createAccount(blog)
     await blog.authors.close(name, 'first')
   }),
+  defineInvitee('a username that a restore reserved', reactivate('editor'), async ({ server }) => {
+    const json = JSON.stringify({ schema: 1, createdAtMs: 1 })
+    await server.blog.backups.restore({ type: 'authors', key: name, json })
+    // The subject expects an email address, which a restore does not provide.
+    await changeProfile(server.blog, name, { email })
+  }),
 ]

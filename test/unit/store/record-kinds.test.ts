@@ -61,6 +61,8 @@ async function fill(): Promise<FilledBlog> {
     })
   }
   await put(riak, unknown)
+  await blog.authors.add({ name: 'gone', role: 'author' }, 'ben')
+  await blog.authors.close('gone', 'ben')
   return filled
 }
 
@@ -93,12 +95,14 @@ const isSameKey = (a: Pick<Stored, 'type' | 'key'>) => (b: Pick<Stored, 'type' |
   a.type === b.type && a.key === b.key
 
 describe('an export', () => {
-  test('holds exactly the exported kinds, and no records of people without addresses', async () => {
+  test('holds exactly the exported kinds, and of people only closed usernames without addresses', async () => {
     const { blog } = await fill()
     const exported = recordKinds.filter(isExported)
     expect(listNames((await exportRecords(blog)).map(findKind))).toEqual(listNames(exported))
     const withoutAddresses = (await exportRecords(blog, false)).map(findKind)
-    expect(withoutAddresses.filter((kind) => kind?.owner === 'person')).toEqual([])
+    expect(listNames(withoutAddresses.filter((kind) => kind?.owner === 'person'))).toEqual([
+      'account',
+    ])
   })
 
   test('lists the kinds in the order that readers of format 1 expect', async () => {
@@ -108,9 +112,12 @@ describe('an export', () => {
     expect([...new Set(names)].filter((name) => order.includes(name ?? ''))).toEqual(order)
   })
 
-  test('omits the quarantined bytes of an omitted kind, such as webhook secrets', async () => {
+  test.each([
+    { type: 'sites', key: 'webhooks' },
+    { type: 'authors', key: 'ann' },
+  ])('omits the quarantined bytes of $type/$key, which holds secrets', async (at) => {
     const riak = memoryRiak()
-    const original = { type: 'sites', bucket: site, key: 'webhooks', bytes: Buffer.from('secret') }
+    const original = { ...at, bucket: site, bytes: Buffer.from('secret') }
     const value = { ...original, schema: 1, contentType: '', reason: '', copiedAtMs: 1 } as const
     const text = Buffer.from(quarantine.encode(value)).toString()
     await put(riak, { type: 'quarantine', key: quarantineKey(value), text })

@@ -32,6 +32,10 @@ const notes: Readonly<Record<Difference['kind'], readonly [kind: string, advice:
   ],
   'edited comment': ['comments that differ from the source', 'the version in this blog was kept'],
   'deleted file': ['files that stay deleted', 'to restore it, upload it at /admin/media'],
+  'active account': [
+    'accounts that stay active, unlike in the source',
+    'it owns the posts of that username; if it is another person’s, deactivate it at /admin/people',
+  ],
   'changed setting': ['settings that keep this blog’s value', 'change it in the admin'],
   'cancelled subscription': ['subscriptions that stay cancelled', 'the reader can subscribe again'],
   'changed subscription': [

@@ -1,8 +1,11 @@
-/** Finds posts by their byline, so that they can be handed over together. */
+/** Finds posts by their byline, so that they can be handed over together, or by their owner. */
 
+import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { isOwner } from '../../../../buckets/posts/handovers.ts'
+import { isReservedName } from '../../../common/blog/reserved-names.ts'
 import { hasRole } from '../../../common/blog/roles.ts'
 import { limits } from '../../../common/limits.ts'
+import type { AdminPostQuery } from '../authoring-operations.ts'
 import type { AdminPostEntry, AuthorView, Blog } from '../blog.ts'
 
 type Store = Pick<Blog, 'adminPosts' | 'authors'>
@@ -17,16 +20,46 @@ export interface ProposedHandover {
  * @param unread - receives the ids of the posts that are unavailable.
  */
 export async function* findByByline(
-  { adminPosts }: Store,
+  blog: Store,
   byline: string,
   unread: string[],
 ): AsyncGenerator<AdminPostEntry> {
+  for await (const post of listPosts(blog, { by: byline, matchesAnyByline: true }, unread))
+    if (post.author.toLowerCase() === byline.toLowerCase()) yield post
+}
+
+/**
+ * Counts the posts that a new account of this name would own. An export has no active accounts, so a restored blog
+ * cannot tell whether it is for the same person.
+ *
+ * @param input - the username as entered.
+ * @returns 0 if the blog was never restored, or no new account can have the name.
+ */
+export async function countRestoredPosts(
+  blog: Store & Pick<Blog, 'postScan'>,
+  input: string,
+): Promise<number> {
+  const { authors, postScan } = blog
+  const name = accountName(input)
+  if (!isAccountName(name) || isReservedName(name)) return 0
+  if ((await postScan.restoredAtMs()) === 0) return 0
+  if ((await authors.read(name)) !== undefined || (await authors.isErased(name))) return 0
+  const unread: string[] = []
+  const ids = await Array.fromAsync(listPosts(blog, { by: name }, unread), ({ id }) => id)
+  return new Set([...ids, ...unread]).size
+}
+
+async function* listPosts(
+  { adminPosts }: Store,
+  filter: Pick<AdminPostQuery, 'by' | 'matchesAnyByline'>,
+  unread: string[],
+): AsyncGenerator<AdminPostEntry> {
   for (const statusFilter of ['draft', 'scheduled', 'published', 'deleted'] as const) {
-    const query = { statusFilter, by: byline, matchesAnyByline: true, limit: limits.adminPagePosts }
+    const query = { ...filter, statusFilter, limit: limits.adminPagePosts }
     for (let cursor: string | null | undefined; cursor !== null;) {
       const page = await adminPosts.page({ ...query, cursor })
       unread.push(...page.unread)
-      yield* page.posts.filter(({ author }) => author.toLowerCase() === byline.toLowerCase())
+      yield* page.posts
       cursor = page.next
     }
   }

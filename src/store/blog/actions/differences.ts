@@ -15,6 +15,7 @@ export interface Difference {
     | `${'deleted' | 'unpublished' | 'published' | 'edited'} ${'post' | 'comment'}`
     | 'discarded changes'
     | 'deleted file'
+    | 'active account'
     | 'changed setting'
     | `${'cancelled' | 'changed'} subscription`
     | 'erased item'

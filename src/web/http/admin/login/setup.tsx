@@ -75,7 +75,9 @@ async function getLinkState(web: AppContext, token: string): Promise<Closed | 'o
   const state = setup.stateOf(token)
   if (state !== 'open') return state
   // defence: setup-link-requires-no-accounts
-  return (await web.blog.authors.list()).length > 0 ? 'used' : 'open'
+  return (await web.blog.authors.list()).some(({ isPlaceholder }) => !isPlaceholder)
+    ? 'used'
+    : 'open'
 }
 
 function closedPage(context: GuestContext, state: Closed): Promise<Response> {

@@ -269,7 +269,7 @@ describe('undoing the restore of a Ringpost export', () => {
     for (let round = 0; round < 2; round++) {
       expect(await undo()).toEqual({ shared: 'restored', fresh: 'deleted' })
       const comments = { deleted: 1, restored: 1, kept: 0 }
-      expect(rest).toEqual({ comments, settings: 3, subscribers: 1 })
+      expect(rest).toEqual({ comments, settings: 2, subscribers: 1 })
       await runTestRestore(blog, older)
       expect([await state(), await blog.importLog.list()]).toEqual([before, []])
       await runTestRestore(blog, newer)
