@@ -66,7 +66,7 @@ export const jobTable: JobTable = {
   'rebuild-listings': { everyMs: minute },
   'verify-indexes': { everyMs: minute, lease: verifyLease, backoff: tenMinutes },
   'report-index-job': { everyMs: 1_000, isExact: true },
-  'resume-erasures': { everyMs: minute, isExact: true },
+  'resume-erasures': { everyMs: minute, firstMs: 0, isExact: true },
   'drop-legacy-documents': { everyMs: minute, isExact: true },
   'backfill-content-index': { everyMs: 10 * minute, firstMs: 0, isExact: true },
   'update-crossposts': {

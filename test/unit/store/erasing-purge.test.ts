@@ -55,6 +55,15 @@ test('after a crash just before the purge, the erasure is pending and the schedu
   expect(purge).toHaveBeenCalledTimes(2)
 })
 
+test('an interrupted erasure is resumed at startup', async () => {
+  purge.mockRejectedValueOnce(lost())
+  await expect(blog.erasures.erase({ kind: 'post', id: filled.id }, by)).rejects.toThrow('died')
+  blog.sweeper.startRepairs()
+  await expect
+    .poll(async () => (await blog.erasures.list())[0], { timeout: 20_000 })
+    .not.toHaveProperty('isPending')
+})
+
 test('the scheduler purges for erasures of a release that did not', async () => {
   await filled.blog.erasures.erase({ kind: 'post', id: filled.id }, by)
   await runScheduler()
