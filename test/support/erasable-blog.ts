@@ -17,7 +17,7 @@ export interface FilledBlog {
   readonly file: string
 }
 
-export async function fillErasable(riak: RiakKv): Promise<FilledBlog> {
+export async function fillErasable(riak: RiakKv, creator: string = by): Promise<FilledBlog> {
   const blog = await blogOn(riak)
   const { file } = await blog.media.put({
     bytes: Buffer.from(`a picture of a ${word}`),
@@ -35,7 +35,7 @@ export async function fillErasable(riak: RiakKv): Promise<FilledBlog> {
       aliases: [`old/${word}.html`],
       status: 'published',
     },
-    { by },
+    { by: creator },
   )
   const { id } = post
   await blog.posts.save(

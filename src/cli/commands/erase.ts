@@ -10,6 +10,7 @@ import type {
   ErasureRecord,
   ErasureTarget,
 } from '../../store/blog/blog.ts'
+import type { PostTitle } from '../../store/blog/erasure-operations.ts'
 import { clusterCompactionDocs, describeOldValues } from '../../store/blog/old-values.ts'
 import { withBlog, type BlogCommand, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { compactNodes } from '../../embedded/index.ts'
@@ -153,13 +154,14 @@ function formatErasure({ at, by, kind, counts, isPending }: ErasureRecord): stri
 }
 
 function formatPreview(preview: ErasurePreview): string {
-  const { kind, title, counts, accounts, postsLeft, isRepeated } = preview
+  const { kind, title, counts, accounts, postsLeft, postsToErase, isRepeated } = preview
   const lines = [
     isRepeated ? `This ${kind} was already erased. Data that has reappeared:` : `${kind}: ${title}`,
     `This erases ${formatErasureCounts(counts)}.`,
   ]
   if (preview.isPartial === true) lines.push('Some nodes are unreachable, so there may be more.')
   if (accounts.length > 0) lines.push(`Accounts: ${accounts.join(', ')}`)
+  if (postsToErase !== undefined) lines.push('Posts:', ...postsToErase.map(formatPost))
   if (postsLeft > 0) {
     lines.push(
       `${pluralise(postsLeft, 'post')} by this person will remain, under their name (--posts erases them)`,
@@ -168,11 +170,13 @@ function formatPreview(preview: ErasurePreview): string {
   return [...lines, ...formatKeptPosts(preview)].join('\n')
 }
 
+const formatPost = ({ id, title }: PostTitle): string => `${id}\t${title}`
+
 function formatKeptPosts({ postsKept }: ErasurePreview): readonly string[] {
   if (postsKept === undefined) return []
   return [
-    "These posts have this person's byline, but are kept because they may be somebody else's. To erase one: ringpost erase post ID",
-    ...postsKept.map(({ id, title }) => `${id}\t${title}`),
+    "These posts are kept because they may be somebody else's. To erase one: ringpost erase post ID",
+    ...postsKept.map(formatPost),
   ]
 }
 

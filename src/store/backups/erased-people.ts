@@ -15,7 +15,10 @@ import type { StoreCore } from '../objects/core.ts'
  * @param identity - an email address or an account name.
  * @returns ids of the erasures of that person.
  */
-async function readErasures({ objects }: StoreCore, identity: string): Promise<readonly string[]> {
+export async function readErasures(
+  { objects }: StoreCore,
+  identity: string,
+): Promise<readonly string[]> {
   const found = await objects.read(subscribers, subscriberObjectKey(hashEmail(identity)), 'merge')
   return found?.value?.erasures ?? []
 }
@@ -29,12 +32,18 @@ export async function isErasedAccount(core: StoreCore, name: string): Promise<bo
 /** Whether the comment's author was erased after writing it. Imported comments have no `seenErasures`, so the date counts too. */
 export async function isByErasedPerson(
   core: StoreCore,
-  { text, createdAtMs, seenErasures = [] }: CommentValue,
+  { text, account, createdAtMs, seenErasures = [] }: CommentValue,
 ): Promise<boolean> {
-  if (text.email === '') return false
-  return (await readErasures(core, text.email)).some(
-    (id) => !seenErasures.includes(id) && isIdSince(id, createdAtMs),
-  )
+  const isErased = async (identity: string): Promise<boolean> =>
+    (await readErasures(core, identity)).some(
+      (id) => !seenErasures.includes(id) && isIdSince(id, createdAtMs),
+    )
+  if (text.email !== '' && (await isErased(text.email))) return true
+  if (account === undefined || !(await isErased(account))) return false
+  // If the comment's account still exists, the erasure was of a namesake, for example in another blog's export.
+  const current = (await core.objects.read(authors, account, 'edit'))?.value
+  // defence: erase-spares-namesakes
+  return current === undefined || current.createdAtMs > createdAtMs
 }
 
 /** An exported subscription may lack its causal history, and would then win over an unsubscribe by its clock alone. */

@@ -10,6 +10,7 @@ import {
 import { unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { logStoreError } from '../../common/errors.ts'
 import type { Job } from '../../common/jobs/job-runner.ts'
+import { postOfKey } from '../objects/keys.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
 import {
   ErasureAttempt,
@@ -18,15 +19,16 @@ import {
   type EraserOptions,
 } from './apply-erasure.ts'
 import { listRecords, listUnverified, mapErasedFiles, updateRecord } from './erasure-log.ts'
+import { findLeftoverComments } from './find-person.ts'
 import { removeResurrectedFiles } from './orphaned-files.ts'
 import { writeTombstones } from './person-tombstones.ts'
-import { purgeErasedData } from './post-eraser.ts'
+import { eraseComments, purgeErasedData } from './post-eraser.ts'
 
 /** An attempt can read every comment, so it is repeated less often while an outage lasts. */
 const outageRetryMs = 600_000
 
 /**
- * Attempts every unverified erasure once a minute. The second attempt on a healthy cluster verifies it: by then, writes
+ * Attempts every unverified erasure at startup and once a minute. The second attempt on a healthy cluster verifies it: by then, writes
  * that were in flight have arrived, and a partition that had just begun has been detected.
  *
  * @param isRunning - whether a request on this server is still working on the erasure.
@@ -126,11 +128,27 @@ export async function reapplyErasures(options: EraserOptions, nightlyPace?: Pace
   let written = await resume(options, unverified, pace, () => erasureStages.applied)
   for (const record of verified) written += await pace(() => writeTombstones(options, record))
   written += await removeErasedAccounts(options, verified)
+  // This reads every comment. A restored blog has tombstones but no records, so a user's request always does it.
+  const mayHaveLeftovers =
+    nightlyPace === undefined || records.some(({ counts }) => (counts['accounts'] ?? 0) > 0)
+  // defence: erase-leftover-comments
+  if (mayHaveLeftovers) written += await eraseLeftoverComments(options, pace)
   // Not counted, because expiry is routine.
   await options.pruneDeletionLogs(pace)
   written += await removeResurrectedFiles(options, mapErasedFiles(verified), pace)
   if (written > 0 || (nightlyPace === undefined && records.length > 0))
     await options.storeFiles?.purge()
+  return written
+}
+
+/** @returns how many objects were written. */
+async function eraseLeftoverComments(options: EraserOptions, pace: Pace): Promise<number> {
+  let written = 0
+  for (const [postId, keys] of Map.groupBy(await findLeftoverComments(options, pace), postOfKey)) {
+    written += await pace(() =>
+      eraseComments(options, keys).finally(() => options.events.emit({ kind: 'erased', postId })),
+    )
+  }
   return written
 }
 

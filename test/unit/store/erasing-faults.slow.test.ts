@@ -124,6 +124,8 @@ describe('an erased person', () => {
     await blog.authors.add(account, by)
     const { other, heal } = await splitOff(riak)
     await comment(other, 'from the other side')
+    const signedIn = { verdict: 'approved', account: name } as const
+    await other.comments.add(postId, { author: name, body: 'by a clock that is ahead' }, signedIn)
     await other.drafts.save(postId, name, { fields: { body: 'mine' }, basedOn: [], replaces: [] })
     await other.posts.create({ title: name, body: name, status: 'published' }, { by: name })
     await blog.erasures.erase({ ...person, withPosts: true }, by)
@@ -248,7 +250,7 @@ describe('with two of three nodes down', () => {
 test.each([3, 5, 7, 9, 11, 14, 18, 22])(
   'another server completes an erasure that crashed at write %i',
   async (crashAt) => {
-    const { id } = await fillErasable(riak)
+    const { id } = await fillErasable(riak, 'import')
     await blog.posts.handOver(id, name, [])
     await blog.authors.add(account, by)
     await comment(blog, 'hello')

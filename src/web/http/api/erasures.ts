@@ -18,7 +18,9 @@ const target = {
     .describe('The id of a post or comment, or a person’s email address or username.'),
   withPosts: z
     .boolean()
-    .describe('For a person: also erase the posts that they own, except for `postsKept`.')
+    .describe(
+      'For a person: also erase the posts that they created, and those of an import or a token that were handed to them.',
+    )
     .exactOptional(),
 }
 
@@ -43,10 +45,11 @@ const counts = z
   })
   .describe('The number of objects of each type.')
 
-const postsKept = z
-  .array(z.object({ id: z.string(), title: z.string() }))
+const postTitles = z.array(z.object({ id: z.string(), title: z.string() }))
+
+const postsKept = postTitles
   .describe(
-    'Posts with the person’s username as their byline that are not erased, because they may be somebody else’s.',
+    'Posts that were handed to the person or have their username as the byline, but are not erased, because they may be somebody else’s.',
   )
   .exactOptional()
 
@@ -56,6 +59,9 @@ const previewSchema = defineResponse('ErasurePreview', 'The data that an erasure
   counts,
   accounts: z.array(z.string()).describe('The usernames of the affected accounts.'),
   postsLeft: count.describe('The number of the person’s posts that remain, with their byline.'),
+  postsToErase: postTitles
+    .describe('The posts that `withPosts` erases. Omitted if there are none.')
+    .exactOptional(),
   postsKept,
   isRepeated: z
     .boolean()

@@ -18,6 +18,7 @@ import type {
   ErasureTarget,
   RunningErasure,
 } from '../../../../store/blog/blog.ts'
+import type { PostTitle } from '../../../../store/blog/erasure-operations.ts'
 import {
   useDates,
   type AdminLocale,
@@ -114,6 +115,18 @@ function Running({ erasure }: { erasure: RunningErasure }): Child {
   )
 }
 
+function PostLinks({ posts }: { posts: readonly PostTitle[] }): Child {
+  return (
+    <ul>
+      {posts.map(({ id, title }) => (
+        <li>
+          <a href={editorPath(id)}>{title || id}</a>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
 function Confirm({
   found,
   isUnconfirmed,
@@ -123,7 +136,7 @@ function Confirm({
   isUnconfirmed: boolean
   stoppingTokens: Child
 }): Child {
-  const { kind, title, counts, accounts, postsLeft, postsKept, isRepeated } = found
+  const { kind, title, counts, accounts, postsLeft, postsToErase, postsKept, isRepeated } = found
   const locale = useLocale()
   const messages = useAdminMessages().erasing
   const { confirmWord } = messages
@@ -141,6 +154,7 @@ function Confirm({
           accounts: accounts.join(', '),
         })}
       </p>
+      {postsToErase && <PostLinks posts={postsToErase} />}
       {stoppingTokens}
       {postsLeft === 0 ? null : (
         // A separate form, so that Enter in the field below does not activate this button.
@@ -161,13 +175,7 @@ function Confirm({
       {postsKept && (
         <>
           <p>{messages.postsKept}</p>
-          <ul>
-            {postsKept.map((post) => (
-              <li>
-                <a href={editorPath(post.id)}>{post.title || post.id}</a>
-              </li>
-            ))}
-          </ul>
+          <PostLinks posts={postsKept} />
         </>
       )}
       <Form action={erasingPath} class="narrow">

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 
 import { assignAuthor } from '../../../../../src/cli/commands/author.ts'
 import { limits } from '../../../../../src/common/limits.ts'
-import type { Blog } from '../../../../../src/store/blog/blog.ts'
+import type { Blog, ErasurePreview } from '../../../../../src/store/blog/blog.ts'
 import {
   callApi,
   createToken,
@@ -154,20 +154,36 @@ test('a contributor lists only their own uploads, not those of a token with thei
   expect(await list(cleo)).toEqual(['cleo.txt', 'owner.txt'])
 })
 
-test('erasing a user erases the posts that they own, and names those that only have their byline', async () => {
+test('erasing a user with their posts keeps those of colleagues, and the preview names both groups', async () => {
   const { blog, server, owner, create } = await openAccountsSite()
-  await create({}, 'sam')
-  await handOver(owner, await create(), 'sam')
-  const kept = await create({ author: 'sam' })
+  const token = await createToken(owner, 'kim')
+  const call = async <T>(route: string, json: object) =>
+    (await (await callApi(server, token, route, json)).json()) as T
+  const byToken = await call<{ id: string }>('POST /api/posts', { title, body: '' })
+  const byNoUser = [await create({}, 'import'), byToken.id]
+  const byOthers = [await create({}, 'kim'), await create({}, 'left'), await create({}, 'operator')]
+  for (const id of [...byNoUser, ...byOthers]) await handOver(owner, id, 'sam')
+  const erased = [await create({ title: 'By Sam' }, 'sam'), ...byNoUser]
+  const kept = [
+    await create({ author: 'sam' }),
+    await create({ author: 'sam' }, 'import'),
+    ...byOthers,
+  ]
+  const listIds = (posts: readonly { id: string }[] = []) => new Set(posts.map(({ id }) => id))
+
   const person = { kind: 'person', id: 'sam', withPosts: true }
-  const response = callApi(server, await createToken(owner, 'ci'), 'POST /api/erasures', person)
-  expect(await (await response).json()).toMatchObject({
-    counts: { posts: 2 },
-    postsKept: [{ id: kept }],
+  const preview = await call<ErasurePreview>('POST /api/erasures/preview', person)
+  expect(listIds(preview.postsToErase)).toEqual(new Set(erased))
+  expect(listIds(preview.postsKept)).toEqual(new Set(kept))
+  const form = { do: 'with-posts', kind: 'person', id: 'sam' }
+  expect(await readText(owner.post('/admin/erasing', form))).toContain('By Sam')
+  expect(await call('POST /api/erasures', person)).toMatchObject({
+    counts: { posts: 3 },
+    postsKept: preview.postsKept,
   })
   await blog.erasures.reapply()
   const { posts } = await blog.adminPosts.page({ statusFilter: 'draft', limit: 10 })
-  expect(posts.map(({ id }) => id)).toEqual([kept])
+  expect(listIds(posts)).toEqual(new Set(kept))
 })
 
 describe('handing over one post', () => {
