@@ -1074,4 +1074,27 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'the quarantined bytes of accounts are not exported',
     test: 'test/unit/store/record-kinds.test.ts',
   },
+  // Replaces the existing entry.
+  'erase-own-posts': {
+    against: 'Erasing other users’ posts along with a person',
+    by: 'only posts that they created are erased, and handed-over posts that no user created',
+    without: 'return { id, title: post.title, isOwned: true }',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'erase-signed-in-comments': {
+    against: 'An erased user’s name and text staying in their comments',
+    by: 'comments are also found by their account',
+    test: 'test/unit/store/erasing-comments.test.ts',
+  },
+  'erase-leftover-comments': {
+    against: 'Signed-in comments that an erasure of an earlier release missed',
+    by: 'reapplying the erasures looks for them',
+    test: 'test/unit/store/erasing-comments.test.ts',
+  },
+  'erase-spares-namesakes': {
+    against: 'Another blog’s export erasing the comments of a user with the same name',
+    by: 'a comment stays while the account that wrote it exists',
+    without: 'return true',
+    test: 'test/unit/store/erasing-comments.test.ts',
+  },
 }
