@@ -16,7 +16,7 @@ let blog: Blog
 
 beforeEach(async () => {
   riak = memoryRiak()
-  filled = await fillErasable(riak)
+  filled = await fillErasable(riak, 'import')
   hooks = {}
   const real = realClock()
   // Shortens the time for which `begin` waits.

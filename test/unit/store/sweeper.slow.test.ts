@@ -135,7 +135,7 @@ describe('the sweeper', () => {
     const { sweeper } = await blogOn(slow, { clock: fixture.clock })
     sweeper.start()
     await advance(fixture.clock, 5_000)
-    expect(queries).toEqual(['changed_int', 'changed_int'])
+    expect(queries).toEqual(['erasure_bin', 'changed_int', 'changed_int'])
     const stopped = sweeper.stop().then(() => 'stopped')
     await turns()
     expect(await Promise.race([stopped, Promise.resolve('still waits')])).toBe('stopped')
