@@ -305,7 +305,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   },
   'erase-own-posts': {
     against: 'Erasing other users’ posts along with a person',
-    by: 'only posts that they own are erased',
+    by: 'only posts that they created are erased, and handed-over posts that no user created',
     without: 'return { id, title: post.title, isOwned: true }',
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
@@ -1073,13 +1073,6 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Leaking a password hash in an export',
     by: 'the quarantined bytes of accounts are not exported',
     test: 'test/unit/store/record-kinds.test.ts',
-  },
-  // Replaces the existing entry.
-  'erase-own-posts': {
-    against: 'Erasing other users’ posts along with a person',
-    by: 'only posts that they created are erased, and handed-over posts that no user created',
-    without: 'return { id, title: post.title, isOwned: true }',
-    test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
   'erase-signed-in-comments': {
     against: 'An erased user’s name and text staying in their comments',
