@@ -116,7 +116,17 @@ export class OpenSearchFeeder implements JobGroup {
   #subscribe(): () => void {
     const { events } = this.#deps.blog
     const makeDue = (): void => void (this.#nextRecentMs = -Infinity)
-    const unsubscribers = [events.on('seen', makeDue), events.on('settings', makeDue)]
+    const unsubscribers = [
+      events.on('seen', makeDue),
+      events.subscribe({
+        settings: makeDue,
+        many: null,
+        post: null,
+        comment: null,
+        erased: null,
+        crosspost: null,
+      }),
+    ]
     return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
   }
 
