@@ -1039,7 +1039,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   },
   'no-stale-menu-links': {
     against: 'An outage that shows the menu label of a page which was just unpublished',
-    by: 'a change to a page removes its link from the remembered menu',
+    by: 'the link of a changed page stays only if the page can be read again',
     test: 'test/unit/web/http/page-invalidation.test.ts',
   },
   'unreadable-menu-links': {
