@@ -14,12 +14,14 @@ interface Titled {
   readonly body: string
 }
 
-/** Takes no title from hidden parts. A heading that has one stays in the body. */
+/** Takes no title from hidden parts. An opening heading leaves the body, and its line's hidden parts with it. */
 function findShownHeading(body: string, find: typeof firstHeading): Titled | undefined {
   // defence: import-hidden-title
   const shown = find(toShownText(body))
   const written = shown && find(body)
-  return shown && { title: shown.title, body: written?.title === shown.title ? written.body : body }
+  // A hidden part that continues below the heading would lose its start.
+  const isSameHeading = written && toShownText(written.body).trim() === shown?.body.trim()
+  return shown && { title: shown.title, body: isSameHeading ? written.body : body }
 }
 
 export function extractTitle(metadata: MetadataTable, body: string): Titled | undefined {

@@ -105,6 +105,15 @@ test('a hidden part reaches no anonymous body, title or summary', async () => {
   await fc.assert(fc.property(post, expectPrivate), { numRuns: 150 })
 })
 
+test.each([
+  ['# Oars <!-- omit in toc -->\n\nText <!-- a -->', 'Text <!-- a -->'],
+  ['# Oars <!-- a -->\n\nText\n\n# Sails', 'Text\n\n# Sails'],
+])('an imported title does not stay in the body of %j', (text, body) => {
+  const read = readMarkdownPost({ path: 'a.md', text, nowMs: 0, changedAtMs: 0 })
+  expect(read).toMatchObject({ post: { title: 'Oars' } })
+  expect(read.kind === 'post' && read.post.body.trim()).toBe(body)
+})
+
 test.each(inlineParts)('the title of an untitled HTML post has nothing of %s', (part) => {
   expect(extractPlainText(`<p>Oars ${part}</p>`)).toMatch(/^Oars(?: a)?$/)
 })
