@@ -130,6 +130,13 @@ test.each([
   ['Wir fahren am 3. März ab.', 'Wir fahren am Montag.', 'Wir fahren am 5. März ab.'],
   ['Wir fahren am 3. 5. 2026.', 'Wir fahren am 4. 6. 2026.', 'Wir fahren am 7. 5. 2026.'],
   ['We sail on Jan. 5 at noon.', 'We sail on Feb. 6 at noon.', 'We sail on Jan. 7 at noon.'],
+  ['Für 10 Euro am 3. März.', 'Für 15 Euro am 31. März.', 'Für 20 Euro am 3. Februar.'],
+  ['Am 3. März für 10 Euro.', 'Am 31. März für 15 Euro.', 'Am 3. Februar für 20 Euro.'],
+  [
+    'The red one is for Mr. Smith.',
+    'The blue one is for Mrs. Smith.',
+    'The big one is for Mr. Jones.',
+  ],
   ['Please ask Dr. Smith.', 'Please ask Ann.', 'Please ask Prof. Smith.'],
 ])('a choice does not assemble a date or name from "%s" and "%s"', (base, earlier, later) => {
   expect(mergeChoices({ base, earlier, later })).toEqual({ earlier, later })
