@@ -75,13 +75,18 @@ export function listReplacedContent(
 ): readonly ReplacedContent[] {
   if (merges.length === 0) return []
   const authorsByEntry = readEntryAuthors(doc)
+  // Restoring a variant must not reverse the clean merges of other fields.
+  const clean = merges.flatMap(({ name, value, overlaps }) =>
+    overlaps.length === 0 ? [[name, value] as const] : [],
+  )
+  const merged = { ...before, changes: { ...before.changes, ...Object.fromEntries(clean) } }
   const variants = new Map<string, ReplacedContent>()
   for (const { name, value: kept, overlaps } of merges) {
     for (const [at, value] of overlaps.entries()) {
       const authors = sortedUnique(authorsByEntry.get(JSON.stringify([name, value])) ?? [])
       // A variant can hold only one value of each field.
       const key = JSON.stringify([at, authors])
-      const { changes, replacedBy }: ReplacedContent = variants.get(key) ?? before
+      const { changes, replacedBy }: ReplacedContent = variants.get(key) ?? merged
       variants.set(key, {
         ...before,
         changes: { ...changes, [name]: value },

@@ -102,6 +102,17 @@ describe('a form without its document, from before a save,', () => {
   )
 })
 
+test('the snapshot of a value that lost has the merged values of other fields', async () => {
+  ann.set('summary', 'By Ann')
+  ann.set('tags', 'farm, old, ann')
+  await ann.sync()
+  await servers.editByApi(post, { summary: 'By the API', tags: ['api', 'farm', 'old'] })
+  await ann.sync()
+  expect(await servers.readOffers('ann')).toMatchObject([
+    { summary: 'By Ann', tags: 'ann, api, farm, old' },
+  ])
+})
+
 test('an unsaved postponement wins over an earlier date from the API', async () => {
   ann.set('at', '2031-06-01T09:00')
   await ann.sync()
