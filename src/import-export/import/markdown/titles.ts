@@ -20,7 +20,7 @@ function findShownHeading(body: string, find: typeof firstHeading): Titled | und
   const shown = find(toShownText(body))
   const written = shown && find(body)
   // A hidden part that continues below the heading would lose its start.
-  const isSameHeading = written && toShownText(written.body).trim() === shown?.body.trim()
+  const isSameHeading = written && toShownText(written.body).trim() === shown.body.trim()
   return shown && { title: shown.title, body: isSameHeading ? written.body : body }
 }
 
