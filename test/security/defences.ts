@@ -1014,6 +1014,12 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'const hasHiddenParts = wasFound',
     test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
   },
+  'misread-comments': {
+    against: 'Reading a comment with a pipe in a table, or one on the opening line of a fence',
+    by: 'it is emptied before the Markdown is parsed',
+    without: 'const prepared = source',
+    test: 'test/unit/content/markdown/hidden-anywhere.test.ts',
+  },
   'hidden-in-alt': {
     against: 'Reading a comment or hidden element in the alternative text of an image',
     by: 'hidden parts are removed before the text becomes an attribute',

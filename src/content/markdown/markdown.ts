@@ -11,7 +11,7 @@ import { Marked } from 'marked'
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
 import { separator } from '../syntax/hidden-html.ts'
-import { hasHiddenHtml } from '../syntax/hidden-parts.ts'
+import { emptyMisreadComments, hasHiddenHtml } from '../syntax/hidden-parts.ts'
 import { definesMacro } from '../syntax/tex.ts'
 import { limits } from '../../common/limits.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
@@ -62,7 +62,9 @@ export function renderPost(
     const start = firstCharacters(warning.source.trim(), warningCharsMax)
     if (warnings.size < warningsMax) warnings.set(start, { ...warning, source: start })
   }
-  const formulas = new MathPlaceholders(source)
+  // defence: misread-comments
+  const prepared = emptyMisreadComments(source)
+  const formulas = new MathPlaceholders(prepared)
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
   const markdown = escapeFormulas(formulas.extract(math))

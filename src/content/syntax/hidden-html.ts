@@ -38,7 +38,7 @@ export function isHiddenElement(name: string, attributes: Attributes): boolean {
 /** KaTeX's HTML output duplicates its MathML. */
 export const katexHtmlClass: RegExp = /(?:^|\s)katex-html(?:\s|$)/
 
-interface HiddenHtml {
+export interface HiddenHtml {
   /**
    * - `hidden`: `isHiddenElement` matches it, or it is KaTeX's HTML.
    * - `dropped`: pages drop the content of every such element.

@@ -9,7 +9,7 @@
 import { firstNotBelow } from '../../common/collections/binary-search.ts'
 import { applyEdits, type Edit } from './fences.ts'
 import { planBlockRemoval, removeUnusedFootnotes, type Removable } from './footnotes.ts'
-import { findHiddenHtml, mayHaveHiddenHtml, separator } from './hidden-html.ts'
+import { findHiddenHtml, mayHaveHiddenHtml, separator, type HiddenHtml } from './hidden-html.ts'
 import { htmlTagSource, splitMarkdownBlocks, type Block } from './markdown-blocks.ts'
 import { findCodeInBlock } from './markdown-code.ts'
 
@@ -80,10 +80,23 @@ const mask = (text: string, { start, end }: Part): Edit => [
   text.slice(start, end).replace(/[<[]/g, '.'),
 ]
 
+/** A comment at the end of a fence's opening line is not code, because the page does not show that line. */
+function findLiterals(text: string, block: Block): readonly Part[] {
+  const { kind, start, end } = block
+  if (kind !== 'fenced') return findCodeInBlock(text, block)
+  const [line = ''] = text.slice(start, end).split('\n', 1)
+  const at = line.indexOf('<!--')
+  if (at === -1 || !line.trimEnd().endsWith('-->')) return [block]
+  return [
+    { start, end: start + at },
+    { start: start + line.length, end },
+  ]
+}
+
 function readOutline(text: string): Outline {
   const blocks = splitMarkdownBlocks(text, 'post')
   const definitions = blocks.flatMap((block) => readDefinitions(text, block))
-  const literals = [...definitions, ...blocks.flatMap((block) => findCodeInBlock(text, block))]
+  const literals = [...definitions, ...blocks.flatMap((block) => findLiterals(text, block))]
   return {
     blocks,
     definitions,
@@ -186,17 +199,32 @@ function planInlineRemoval({ start, end }: Part, before: string, after: string):
   return [start, end, isBetweenWords ? '' : separator]
 }
 
-function removeHtml(text: string): string {
-  if (!mayHaveHiddenHtml(text)) return text
-  const outline = readOutline(text)
-  const { blocks } = outline
+function findHtmlParts(outline: Outline): readonly HiddenHtml[] {
+  const { blocks, masked } = outline
   const findLimit = (start: number, name: string): number => {
     const block = findBlock(blocks, start)
     const endsWithBlock = name === 'p' || (block?.kind !== 'html' && name !== 'div')
-    return (endsWithBlock ? block?.end : undefined) ?? text.length
+    return (endsWithBlock ? block?.end : undefined) ?? masked.length
   }
-  const parts = findHiddenHtml(maskBrackets(outline), findLimit)
-  return removeParts(text, blocks, parts)
+  return findHiddenHtml(maskBrackets(outline), findLimit)
+}
+
+function removeHtml(text: string): string {
+  if (!mayHaveHiddenHtml(text)) return text
+  const outline = readOutline(text)
+  return removeParts(text, outline.blocks, findHtmlParts(outline))
+}
+
+/** Empties the comments that marked would not recognise: it splits a row at their pipes, and reads a language from a fence's line. */
+export function emptyMisreadComments(text: string): string {
+  if (!text.includes('<!--')) return text
+  const outline = readOutline(text)
+  const edits = findHtmlParts(outline).flatMap(({ kind, start, end }): Edit[] => {
+    const block = kind === 'comment' ? findBlock(outline.blocks, start)?.kind : undefined
+    if (block === 'table') return [[start, end, separator]]
+    return block === 'fenced' ? [[start, end, '']] : []
+  })
+  return applyEdits(text, edits)
 }
 
 export const hasHiddenHtml = (markdown: string): boolean => removeHtml(markdown) !== markdown
