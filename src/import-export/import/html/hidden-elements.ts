@@ -65,10 +65,14 @@ function findImpliedEnd(text: string, name: string, start: number): number {
   return boundary.exec(text)?.index ?? text.length
 }
 
-/** The elements outside code, comments and scripts, in order. */
+/** The elements outside code, comments, scripts and the alternative text of Markdown images, in order. */
 function findElements(text: string, isMarkdown: boolean): readonly ElementRange[] {
   const code = isMarkdown ? literalRanges(text, ['fenced', 'code']) : []
   const indented = isMarkdown ? literalRanges(text, ['indented']) : []
+  const alts = Array.from(
+    isMarkdown ? text.matchAll(/!\[[^[\]\n]*\](?=[([])/g) : [],
+    ({ 0: alt, index }) => [index, index + alt.length] as const,
+  )
   const elements: ElementRange[] = []
   const open = new Map<string, ElementRange[]>()
   let openBlocks = 0
@@ -77,6 +81,7 @@ function findElements(text: string, isMarkdown: boolean): readonly ElementRange[
     const { 0: tag, 1: slash, index: start } = found
     // Indentation within a block element is only layout.
     if (isInside(code, start) || (openBlocks === 0 && isInside(indented, start))) continue
+    if (isInside(alts, start)) continue
     const name = found[2]?.toLowerCase()
     if (name === undefined || (slash === '' && /^(?:script|style)$/.test(name))) {
       const terminator = name === undefined ? /-->|$/g : new RegExp(`</${name}|$`, 'gi')

@@ -14,14 +14,16 @@ interface Titled {
   readonly body: string
 }
 
-/** Takes no title from hidden parts. An opening heading leaves the body, and its line's hidden parts with it. */
-function findShownHeading(body: string, find: typeof firstHeading): Titled | undefined {
+/** An opening heading that ends with a comment, such as `<!-- omit in toc -->`. */
+const commentedHeading = /^(\s*##?[ \t].{1,500}?)(<!--(?:(?!-->).){0,500}-->)[ \t]*(?=\n|$)/
+
+/** Takes no title from hidden parts, and loses none. A heading that has one inside it stays in the body. */
+function findShownHeading(text: string, find: typeof firstHeading): Titled | undefined {
+  const body = text.replace(commentedHeading, '$1\n\n$2')
   // defence: import-hidden-title
   const shown = find(toShownText(body))
   const written = shown && find(body)
-  // A hidden part that continues below the heading would lose its start.
-  const isSameHeading = written && toShownText(written.body).trim() === shown.body.trim()
-  return shown && { title: shown.title, body: isSameHeading ? written.body : body }
+  return shown && { title: shown.title, body: written?.title === shown.title ? written.body : text }
 }
 
 export function extractTitle(metadata: MetadataTable, body: string): Titled | undefined {

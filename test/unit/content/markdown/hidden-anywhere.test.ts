@@ -86,8 +86,19 @@ async function expectPrivate(source: string): Promise<void> {
 }
 
 test('a comment is private at every position', async () => {
-  for (const source of blocks.flatMap((block) => insert(block, '<!-- SECRET -->')))
-    await expectPrivate(source)
+  const all = [...blocks, '```@\na\n```', '- ~~~js @\n  a\n  ~~~']
+  for (const comment of ['<!-- SECRET -->', '<!-- SECRET | SECRET -->'])
+    for (const source of all.flatMap((block) => insert(block, comment))) await expectPrivate(source)
+})
+
+test.each([
+  '```html\n<!-- shown -->\n```',
+  '| a | b |\n|-|-|\n| `<!--` shown | `-->` |',
+  '| a | b |\n|-|-|\n| \\<!-- shown | --> |',
+  '| a | b |\n|-|-|\n| c <!-- d | e --> | shown |',
+])('the page and the anonymous body keep the text of %j', async (source) => {
+  const { html, body } = await readAnonymously(source)
+  expect([html, body]).toEqual([expect.stringContaining('shown'), expect.stringContaining('shown')])
 })
 
 test('a hidden part reaches no anonymous body, title or summary', async () => {
@@ -106,8 +117,8 @@ test('a hidden part reaches no anonymous body, title or summary', async () => {
 })
 
 test.each([
-  ['# Oars <!-- omit in toc -->\n\nText <!-- a -->', 'Text <!-- a -->'],
-  ['# Oars <!-- a -->\n\nText\n\n# Sails', 'Text\n\n# Sails'],
+  ['# Oars <!-- omit in toc -->\n\nText <!-- a -->', '<!-- omit in toc -->\n\nText <!-- a -->'],
+  ['# Oars <!-- a -->\n\nText\n\n# Sails', '<!-- a -->\n\nText\n\n# Sails'],
 ])('an imported title does not stay in the body of %j', (text, body) => {
   const read = readMarkdownPost({ path: 'a.md', text, nowMs: 0, changedAtMs: 0 })
   expect(read).toMatchObject({ post: { title: 'Oars' } })

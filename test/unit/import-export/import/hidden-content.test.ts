@@ -198,3 +198,10 @@ test.each([
 ])('the report counts the draft %s with %j', async (path, fields) => {
   expect(await importFiles({ [path]: post('a', 'Rowing.', fields) })).toEqual(['drafts'])
 })
+
+test('a tag in the alternative text of an image hides nothing after the image', async () => {
+  await importFiles({
+    'a.md': post('a', '![A <div hidden> tag](https://a.example/a.png)\n\nOars.'),
+  })
+  expect(renderPostMarkdown((await anyPostAt(blog, 'a')).body)).toContain('<p>Oars.</p>')
+})
