@@ -10,8 +10,8 @@ import { firstNotBelow } from '../../common/collections/binary-search.ts'
 import { applyEdits, type Edit } from './fences.ts'
 import { planBlockRemoval, removeUnusedFootnotes, type Removable } from './footnotes.ts'
 import { findHiddenHtml, mayHaveHiddenHtml, separator, type HiddenHtml } from './hidden-html.ts'
-import { htmlTagSource, splitMarkdownBlocks, type Block } from './markdown-blocks.ts'
-import { findCodeInBlock } from './markdown-code.ts'
+import { countCells, htmlTagSource, splitMarkdownBlocks, type Block } from './markdown-blocks.ts'
+import { findCodeInBlock, isInside, type Range } from './markdown-code.ts'
 
 /** The markers of quotes, list items and footnotes. */
 export const containerPrefix: string = String.raw`(?:[ \t>]|[-*+:] |\d{1,9}[.)] |\[\^[^\]\s]{1,64}\]:){0,40}`
@@ -215,14 +215,28 @@ function removeHtml(text: string): string {
   return removeParts(text, outline.blocks, findHtmlParts(outline))
 }
 
-/** Empties the comments that marked would not recognise: it splits a row at their pipes, and reads a language from a fence's line. */
+/** The rows with more cells than their table has columns. */
+function findWideRows(text: string, { kind, start, end }: Block): readonly Range[] {
+  const rows = kind === 'table' ? [...text.slice(start, end).matchAll(/.+/g)] : []
+  const columns = countCells(rows[1]?.[0] ?? '')
+  return rows
+    .slice(2)
+    .filter(([row]) => countCells(row) > columns)
+    .map(({ 0: row, index }) => [start + index, start + index + row.length])
+}
+
+/**
+ * Empties the comments that marked would not recognise: it reads a language from a fence's line, and splits a row at every
+ * pipe. In a row that fits its table, the pipes do separate cells, which show `<!--` and `-->` as text.
+ */
 export function emptyMisreadComments(text: string): string {
   if (!text.includes('<!--')) return text
   const outline = readOutline(text)
+  const wideRows = outline.blocks.flatMap((block) => findWideRows(text, block))
   const edits = findHtmlParts(outline).flatMap(({ kind, start, end }): Edit[] => {
-    const block = kind === 'comment' ? findBlock(outline.blocks, start)?.kind : undefined
-    if (block === 'table') return [[start, end, separator]]
-    return block === 'fenced' ? [[start, end, '']] : []
+    if (kind !== 'comment' || text.slice(start, end).includes('\n')) return []
+    if (isInside(wideRows, start)) return [[start, end, separator]]
+    return findBlock(outline.blocks, start)?.kind === 'fenced' ? [[start, end, '']] : []
   })
   return applyEdits(text, edits)
 }

@@ -79,7 +79,7 @@ const rawSections = [
 
 const measureIndent = (line: string): number => line.search(/[^ ]|$/)
 
-const countCells = (row: string): number =>
+export const countCells = (row: string): number =>
   row
     .trim()
     .replace(/\\.|^\||\|$/g, '')
