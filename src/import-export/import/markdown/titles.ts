@@ -14,16 +14,22 @@ interface Titled {
   readonly body: string
 }
 
-/** An opening heading that ends with a comment, such as `<!-- omit in toc -->`. */
-const commentedHeading = /^(\s*##?[ \t].{1,500}?)(<!--(?:(?!-->).){0,500}-->)[ \t]*(?=\n|$)/
+/** Moves the comments of an opening heading, such as `<!-- omit in toc -->`, below it. */
+function moveComments(text: string): string {
+  const comment = /<!--.*?-->/g
+  return text.replace(
+    /^\s*(?:(?:#|<h1\b).{1,1000}|\S.{0,1000}\n {0,3}=+[ \t]*)(?=\n|$)/i,
+    (heading) => [heading.replace(comment, ''), ...(heading.match(comment) ?? [])].join('\n\n'),
+  )
+}
 
-/** Takes no title from hidden parts, and loses none. A heading that has one inside it stays in the body. */
-function findShownHeading(text: string, find: typeof firstHeading): Titled | undefined {
-  const body = text.replace(commentedHeading, '$1\n\n$2')
+/** Takes no title from hidden parts, and loses none. A heading that has a hidden element stays in the body. */
+function findShownHeading(body: string, find: typeof firstHeading): Titled | undefined {
   // defence: import-hidden-title
   const shown = find(toShownText(body))
-  const written = shown && find(body)
-  return shown && { title: shown.title, body: written?.title === shown.title ? written.body : text }
+  if (shown === undefined) return undefined
+  const written = [body, moveComments(body)].values().map(find)
+  return written.find((each) => each?.title === shown.title) ?? { title: shown.title, body }
 }
 
 export function extractTitle(metadata: MetadataTable, body: string): Titled | undefined {

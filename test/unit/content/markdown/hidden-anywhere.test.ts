@@ -87,8 +87,12 @@ async function expectPrivate(source: string): Promise<void> {
 
 test('a comment is private at every position', async () => {
   const all = [...blocks, '```@\na\n```', '- ~~~js @\n  a\n  ~~~']
-  for (const comment of ['<!-- SECRET -->', '<!-- SECRET | SECRET -->'])
-    for (const source of all.flatMap((block) => insert(block, comment))) await expectPrivate(source)
+  const piped = ['| a | b |\n|-|-|\n| c@ | @ |@', '- | a |\n  |-|\n  | b@ |']
+  for (const source of [
+    ...all.flatMap((block) => insert(block, '<!-- SECRET -->')),
+    ...piped.flatMap((block) => insert(block, '<!-- SECRET | SECRET -->')),
+  ])
+    await expectPrivate(source)
 })
 
 test.each([
@@ -96,6 +100,9 @@ test.each([
   '| a | b |\n|-|-|\n| `<!--` shown | `-->` |',
   '| a | b |\n|-|-|\n| \\<!-- shown | --> |',
   '| a | b |\n|-|-|\n| c <!-- d | e --> | shown |',
+  '| a | b |\n|-|-|\n| <!-- | shown |\n| --> | c |',
+  '| a | b | c |\n|-|-|-|\n| <!-- | shown | --> |',
+  '| <!-- | shown | --> |\n|-|-|-|',
 ])('the page and the anonymous body keep the text of %j', async (source) => {
   const { html, body } = await readAnonymously(source)
   expect([html, body]).toEqual([expect.stringContaining('shown'), expect.stringContaining('shown')])
@@ -119,6 +126,9 @@ test('a hidden part reaches no anonymous body, title or summary', async () => {
 test.each([
   ['# Oars <!-- omit in toc -->\n\nText <!-- a -->', '<!-- omit in toc -->\n\nText <!-- a -->'],
   ['# Oars <!-- a -->\n\nText\n\n# Sails', '<!-- a -->\n\nText\n\n# Sails'],
+  ['# <!-- a --> Oars\n\nText', '<!-- a -->\n\nText'],
+  ['Oars <!-- a -->\n===\n\nText', '<!-- a -->\n\nText'],
+  ['<h1>Oars <!-- a --></h1>\n\nText', '<!-- a -->\n\nText'],
 ])('an imported title does not stay in the body of %j', (text, body) => {
   const read = readMarkdownPost({ path: 'a.md', text, nowMs: 0, changedAtMs: 0 })
   expect(read).toMatchObject({ post: { title: 'Oars' } })
