@@ -2,6 +2,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startCluster, type TestCluster } from '../support/start-cluster.ts'
 
+/** Its primaries are on three different nodes, so each side of the partition has a replica. */
+const id = '01M844EHTR90K7P5B7Y4XW2D6D'
+const draft = { title: 'Ferry', body: 'At noon.', status: 'draft' } as const
+
 let cluster: TestCluster<2>
 
 beforeEach(async () => {
@@ -17,11 +21,11 @@ test.each([
   'the $reader holds comments after $minutes min, while the page is a $status',
   async ({ reader, isDraftShared, minutes, status }) => {
     const [writer, other] = cluster.servers
-    const create = () => writer.createPost({ title: 'Ferry', body: 'At noon.', status: 'draft' })
+    const create = async () => (await writer.blog.posts.create(draft, { id, by: 'ann' })).post
     const shared = isDraftShared ? await create() : undefined
     await cluster.partition([reader === 'minority' ? other : writer, 'n2'])
     await cluster.advance(minutes * 60_000)
-    const { id } = await writer.editPost(shared ?? (await create()), { status: 'published' })
+    await writer.editPost(shared ?? (await create()), { status: 'published' })
     const page = await (await writer.fetch('/posts/ferry')).text()
     const ticket = /name="ticket" value="([^"]+)"/.exec(page)![1]!
     expect((await other.fetch('/posts/ferry')).status).toBe(status)
