@@ -215,7 +215,11 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     const other = await ben.newPage()
     await other.goto(page.url())
     await other.locator('#summary').fill('By Ben')
-    await waitForSaveStatus(other, 'Saved')
+    // A saved value wins, and only the author of the other one gets a notice.
+    await other.keyboard.press('Control+s')
+    await until('the summary is saved', 20_000, async () => {
+      return (await fixture.readPost(post.id)).summary === 'By Ben'
+    })
     await closeContext(ben)
     await page.locator('#summary').fill('By Ann')
     await placeCaretAfter(page, 'Paragraph line.')
