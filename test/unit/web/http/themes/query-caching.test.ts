@@ -114,7 +114,8 @@ test.each<[string, PostInput, string, 'appears' | 'leaves']>([
   group.clock.jump(Date.parse(time) - group.clock.nowMs() - 4_000)
   expect(await read()).toContain(before)
   render.mockClear()
-  group.clock.jump(3_000)
+  // Virtual time passes while the first page is rendered.
+  group.clock.jump(Date.parse(time) - group.clock.nowMs() - 1_000)
   const cached = await get()
   expect(await cached.text()).toContain(before)
   expect(cached.headers.get('cache-control')).toContain('stale-while-revalidate=0')
