@@ -53,6 +53,11 @@ export class RiakFaults {
     return () => this.#remove(plan)
   }
 
+  /** Every matching call fails until `clear`. */
+  fail(match: FaultMatch, error: StoreError): void {
+    this.inject({ ...match, times: Infinity }, { kind: 'fail', error })
+  }
+
   /** The next call of this kind fails; short for `inject({ call }, { kind: 'fail', error })`. */
   failNext(call: CallKind, error: StoreError): void {
     this.inject({ call }, { kind: 'fail', error })
