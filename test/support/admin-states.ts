@@ -8,7 +8,7 @@ import { adminRoutes } from '../../src/web/http/admin/routes.ts'
 import type { SetupOffer } from '../../src/web/http/context/app-context.ts'
 import { OperationError } from '../../src/common/errors.ts'
 import { limits } from '../../src/common/limits.ts'
-import type { PostInput, PostView, SiteSettings } from '../../src/store/blog/blog.ts'
+import type { PostInput, PostView, SettingsChange } from '../../src/store/blog/blog.ts'
 import { sentForm } from './sent-form.ts'
 import { openTestApp, type TestApp } from './test-app.ts'
 import { testPassword } from './watched-blog.ts'
@@ -17,7 +17,7 @@ const unavailable = new OperationError('BLOG_UNAVAILABLE', 'ω')
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const acceptJson = { accept: 'application/json' }
 
-export const greekSettings: Partial<SiteSettings> = {
+export const greekSettings: SettingsChange = {
   title: 'Ιστολόγιο',
   tagline: 'Σημειώσεις',
   about: 'Γράφω.',
@@ -54,7 +54,7 @@ export async function renderAdminStates(language: string): Promise<ReadonlyMap<s
   const pages = new Map<string, string>()
   const languages = { 'accept-language': language }
   await readSetup(pages, languages)
-  const fixture = openFixture(pages, languages)
+  const fixture = await openFixture(pages, languages)
   await readLogin(fixture)
   const posts = await createPosts(fixture)
   await readAll(fixture)
@@ -65,9 +65,9 @@ export async function renderAdminStates(language: string): Promise<ReadonlyMap<s
   return pages
 }
 
-function openFixture(pages: Fixture['pages'], languages: Headers): Fixture {
+async function openFixture(pages: Fixture['pages'], languages: Headers): Promise<Fixture> {
   const app = openTestApp()
-  app.blog.site_settings = { ...app.blog.site_settings, ...greekSettings, language: 'el' }
+  await app.blog.changeSettings({ ...greekSettings, language: 'el' }, 'ann')
   for (const [name, role] of [
     ['ann', 'admin'],
     ['ed', 'editor'],
@@ -125,7 +125,7 @@ async function readSetup(pages: Fixture['pages'], languages: Headers): Promise<v
     pages.set(name, await response.text())
   }
   const path = '/admin/setup?token=1'
-  app.blog.site_settings = { ...app.blog.site_settings, ...greekSettings }
+  await app.blog.changeSettings(greekSettings, 'ann')
   await read('login of a new blog', await app.get('/admin/login', languages))
   await read('setup', await app.get(path, languages))
   const headers = { ...languages, ...sameOrigin }
@@ -138,14 +138,14 @@ async function readSetup(pages: Fixture['pages'], languages: Headers): Promise<v
     password: testPassword,
     again: testPassword,
   }
-  app.blog.failing.set('changeSettings', unavailable)
+  app.blog.riak.faults.fail({ call: 'put', type: 'sites' }, unavailable)
   await read('setup: away', await app.form('/admin/setup', { ...more, name: 'zoe' }, headers))
   for (const closed of ['wrong', 'used', 'expired'] as const) {
     state = closed
     await read(`setup: ${closed}`, await app.get(path, languages))
   }
   const without = openTestApp()
-  without.blog.site_settings = app.blog.site_settings
+  await without.blog.changeSettings(greekSettings, 'ann')
   await read('setup: none', await without.get(path, languages))
 }
 
@@ -165,9 +165,9 @@ async function readLogin(fixture: Fixture): Promise<void> {
     )
   }
   await send('no name', { name: 'Ζωή', password: '1' })
-  app.blog.failing.set('authors.verify', unavailable)
+  app.blog.riak.faults.fail({ call: 'get', type: 'authors' }, unavailable)
   await send('away', { name: 'ann', password: '1' })
-  app.blog.failing.clear()
+  app.blog.riak.faults.clear()
   for (let n = 0; n <= loginTries + 1; n++) await send('wrong', { name: 'ed', password: '1' })
 }
 
@@ -340,7 +340,7 @@ async function readRejections(fixture: Fixture): Promise<void> {
   await send('signed out', '/admin/posts/new', signedOut)
   await send('signed out: form', '/admin/account', signedOut)
   await send('signed out: files', '/admin/media', signedOut)
-  app.blog.failing.set('authors.changeOwn', unavailable)
+  app.blog.riak.faults.fail({ call: 'put', type: 'authors' }, unavailable)
   await send('away: form', '/admin/account', headers)
-  app.blog.failing.clear()
+  app.blog.riak.faults.clear()
 }

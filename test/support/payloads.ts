@@ -1,3 +1,5 @@
+import { isFullRun } from './rounds.ts'
+
 /**
  * Injection payloads for text, attributes, URLs, Markdown, scripts, styles, XML and JSON. A successful payload calls
  * `pwned()` or creates an element or attribute with that name.
@@ -57,3 +59,27 @@ export const payloads: readonly string[] = [
   `../../../../etc/passwd%00<script>pwned()</script>`,
   `{{constructor.constructor('pwned()')()}}\${pwned()}<%= pwned() %>`,
 ]
+
+/** One payload for each context that plain text can end up in: attributes, raw text, CDATA, URLs and headers. */
+const textPayloadStarts = [
+  `"><script>`,
+  `' pwned=`,
+  '</title>',
+  '</textarea>',
+  '</script>',
+  ']]>',
+  '\u2028',
+  'javascript:',
+  'https://a.example/"',
+  'x\r\n',
+]
+
+/**
+ * The indexes of the payloads for values that are only escaped. The others differ only for a Markdown or HTML parser,
+ * and are added under `npm run test:all`.
+ */
+export const textPayloadIndexes: readonly number[] = isFullRun
+  ? [...payloads.keys()]
+  : textPayloadStarts.map((start) => payloads.findIndex((payload) => payload.startsWith(start)))
+
+export const textPayloads: readonly string[] = textPayloadIndexes.map((n) => payloads[n]!)

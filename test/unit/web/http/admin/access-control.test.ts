@@ -1,9 +1,10 @@
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { hasRole } from '../../../../../src/common/blog/roles.ts'
 import { adminRoutes } from '../../../../../src/web/http/admin/routes.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import type { Role } from '../../../../../src/store/blog/blog.ts'
+import { isFullRun, variants } from '../../../../support/rounds.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
@@ -13,24 +14,46 @@ const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
 /** The post used for routes with an `:id`. */
 const postId = '01HZZZZZZZ0000000000000000'
 
+type Session = { readonly cookie: string }
+
+/** All tests share this blog, and none may write to it. */
 let app: TestApp
-beforeEach(async () => {
+const sessions = new Map<Role, Session>()
+const as = (role: Role): Session => sessions.get(role)!
+beforeAll(async () => {
   app = openTestApp()
-  for (const role of roles) app.blog.addAccount(`an-${role}`, role)
+  for (const role of roles) {
+    app.blog.addAccount(`an-${role}`, role)
+    sessions.set(role, await app.blog.signIn(`an-${role}`))
+  }
   // The post belongs to both its creator and the user that it was handed over to.
   const options = { by: 'an-author', id: postId }
   await app.blog.posts.create({ title: 'Own text' }, options)
   await app.blog.posts.handOver(postId, 'an-contributor', [])
-  app.blog.calls.clear()
+  await app.blog.settle()
 })
-const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn(`an-${role}`)
 
-/** The mutating store operations called so far. */
-function writes(): readonly string[] {
-  const reading =
-    /\.(?:read|list|authenticate|verify|page|tags|months|queue|queueCount|counts?|listByAuthor|others|older|namesOf|bySlug|revisions?|conflicts|open|bytes|start|freshId|exportedAtMs)$|^(?:settings|spamReport|health)$/
-  return [...app.blog.calls.keys()].filter((operation) => !reading.test(operation))
+/** A blog whose store does not respond, and a session that it has not read yet. */
+let unavailable: { readonly app: TestApp; readonly session: Session }
+beforeAll(async () => {
+  const other = openTestApp()
+  other.blog.addAccount('ann', 'admin')
+  unavailable = { app: other, session: await other.blog.signIn('ann') }
+  other.blog.riak.faults.fail({}, new OperationError('BLOG_TIMEOUT', 'no answer'))
+})
+
+function countWrites(): readonly (number | undefined)[] {
+  const counts = app.blog.riak.counts()
+  return [counts['put'], counts['delete'], counts['updateCounter']]
 }
+
+beforeEach(() => {
+  const before = countWrites()
+  return async () => {
+    await app.blog.settle()
+    expect(countWrites(), 'writes to the store').toEqual(before)
+  }
+})
 
 /** The routes, with `:id` replaced by a real post id. */
 const routes = adminRoutes.map((route) => ({
@@ -50,7 +73,7 @@ describe.each(gets)('GET $path', ({ path, role: needed }) => {
   })
 
   test.each(roles)('returns the page or 403 as appropriate for the role %s', async (role) => {
-    const session = await as(role)
+    const session = as(role)
     let response = await app.get(path, session)
     // Some routes redirect, such as the one for a new post.
     if (response.status === 303)
@@ -60,22 +83,17 @@ describe.each(gets)('GET $path', ({ path, role: needed }) => {
     // Some routes serve scripts and do not return HTML.
     if (response.headers.get('content-type')?.startsWith('text/html') !== true) return
     const html = await response.text()
-    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('<meta name="robots" content="noindex">')
-  })
-
-  test('does not write to the store', async () => {
-    const session = await as('admin')
-    app.blog.calls.clear()
-    await app.get(path, session)
-    expect(writes()).toEqual([])
+    // Validation is slow. The roles in between see a part of the same page, and all routes share one 403 page.
+    if (isFullRun || role === needed || role === 'admin' || path === '/admin/settings')
+      expect(await findHtmlErrors(html)).toEqual([])
   })
 })
 
 describe.each(posts)('POST $path', ({ path, role: needed }) => {
   test('rejects cross-site requests before reading the session', async () => {
-    const session = await as('admin')
-    app.blog.calls.clear()
+    const session = as('admin')
+    using authenticate = vi.spyOn(app.blog.sessions, 'authenticate')
     for (const headers of [
       {},
       { 'sec-fetch-site': 'cross-site' },
@@ -87,8 +105,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
       const response = await app.form(path, { x: '1' }, { ...session, ...headers })
       expect(response.status).toBe(403)
     }
-    expect(writes()).toEqual([])
-    expect(app.blog.calls.get('sessions.authenticate')).toBeUndefined()
+    expect(authenticate).not.toHaveBeenCalled()
   })
 
   test('preserves the input and writes nothing without a session', async () => {
@@ -101,8 +118,6 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     const html = await response.text()
     expect(html).toContain('name="about" value="long &amp; &lt;dear&gt;"')
     expect(html).toContain(`action="${path}"`)
-    expect(await findHtmlErrors(html)).toEqual([])
-    expect(writes()).toEqual([])
   })
 
   test('never echoes a password', async () => {
@@ -110,30 +125,41 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     const html = await (await app.form(path, typed, sameOrigin)).text()
     expect(html).toContain('re-enter the passwords')
     expect(html).not.toContain('secret')
-    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test.each(roles.filter((role) => !hasRole(role, needed)))(
     'returns 403 for the role %s',
     async (role) => {
-      const response = await app.form(path, {}, { ...sameOrigin, ...(await as(role)) })
+      const response = await app.form(path, {}, { ...sameOrigin, ...as(role) })
       expect(response.status).toBe(403)
-      expect(writes()).toEqual([])
     },
   )
 
   test('preserves the input when the store is unavailable', async () => {
-    const session = await as('admin')
-    app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const response = await app.form(path, { about: 'long' }, { ...sameOrigin, ...session })
+    const headers = { ...sameOrigin, ...unavailable.session }
+    const response = await unavailable.app.form(path, { about: 'long' }, headers)
     expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
     expect(await response.text()).toContain('name="about" value="long"')
   })
 })
 
+// The page differs between routes only in the form's action.
+test.each(variants(2, posts))(
+  'POST $path without a session returns valid HTML',
+  async ({ path }) => {
+    for (const typed of [
+      { about: 'long & <dear>', 'data.event.tokens': '3' },
+      { old: '1', password: '2', again: '3' },
+    ])
+      expect(await findHtmlErrors(await (await app.form(path, typed, sameOrigin)).text())).toEqual(
+        [],
+      )
+  },
+)
+
 describe.each(uploads)('POST $path, with files', ({ path }) => {
   /** @returns the response, and whether the request body was read. */
-  const send = async (headers: Record<string, string>): Promise<[Response, boolean]> => {
+  const send = async (headers: Record<string, string>, to = app): Promise<[Response, boolean]> => {
     let isRead = false
     const body = new ReadableStream<Uint8Array>(
       {
@@ -145,11 +171,11 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
       { highWaterMark: 0 },
     )
     const request = { method: 'POST', headers, body, duplex: 'half' } as RequestInit
-    return [await app.fetch(new Request(`https://blog.example${path}`, request)), isRead]
+    return [await to.fetch(new Request(`https://blog.example${path}`, request)), isRead]
   }
 
   test('does not read the body of a cross-site or unauthenticated request', async () => {
-    const session = await as('admin')
+    const session = as('admin')
     const [forged, wasRead] = await send({ ...session, 'sec-fetch-site': 'cross-site' })
     expect([forged.status, wasRead]).toEqual([403, false])
     const [page, isRead] = await send(sameOrigin)
@@ -157,7 +183,6 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     const html = await page.text()
     expect(html).toContain('select them again')
     expect(await findHtmlErrors(html)).toEqual([])
-    expect(writes()).toEqual([])
   })
 
   test('returns problem+json to an unauthenticated script', async () => {
@@ -169,9 +194,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
   })
 
   test('returns 503 with Retry-After when the store is unavailable', async () => {
-    const session = await as('admin')
-    app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const [response] = await send({ ...sameOrigin, ...session })
+    const [response] = await send({ ...sameOrigin, ...unavailable.session }, unavailable.app)
     expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
     expect(await findHtmlErrors(await response.text())).toEqual([])
   })
@@ -190,7 +213,7 @@ describe('admin access control', () => {
 
   test('links only to the pages that each role may open', async () => {
     for (const role of roles) {
-      const html = await (await app.get('/admin', await as(role))).text()
+      const html = await (await app.get('/admin', as(role))).text()
       for (const route of adminRoutes.filter(({ menu }) => menu !== undefined)) {
         // This server has one site.
         const isOffered = route.path !== '/admin/library' && hasRole(role, route.role)
@@ -207,7 +230,7 @@ describe('admin access control', () => {
       { title: 'x' },
       {
         token: '',
-        headers: { ...sameOrigin, ...(await as('admin')) },
+        headers: { ...sameOrigin, ...as('admin') },
       },
     )
     expect(response.status).toBe(401)

@@ -52,7 +52,7 @@ describe('the account page', () => {
   })
 
   test('renders without the session list when that cannot be read', async () => {
-    app.blog.failing.set('sessions.list', unavailable)
+    app.blog.riak.faults.fail({ call: 'queryIndex', type: 'tokens' }, unavailable)
     const response = await app.get('/admin/account', session)
     expect(response.status).toBe(200)
     expect(await response.text()).toContain('Sessions could not be loaded.')

@@ -9,6 +9,8 @@ import { searchOn } from '../../../../support/open-search.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
+const timeout = new OperationError('BLOG_TIMEOUT', 'no answer')
+
 async function overview(app: TestApp, role: Role): Promise<string> {
   app.blog.addAccount('ann', role)
   const html = await (await app.get('/admin', await app.blog.signIn('ann'))).text()
@@ -48,7 +50,7 @@ test('the dashboard shows authors their post counts but no site information', as
 
 test('the dashboard omits a count that cannot be read', async () => {
   const app = openTestApp()
-  app.blog.failing.set('adminPosts.count', new OperationError('BLOG_TIMEOUT', 'no answer'))
+  app.blog.riak.faults.fail({ call: 'queryIndex', type: 'posts' }, timeout)
   const html = await overview(app, 'admin')
   expect(html).not.toContain('<dt>Drafts</dt>')
   expect(html).toContain('<dt>Comments</dt>')
@@ -68,14 +70,19 @@ test('an admin page renders when a menu count hangs', async () => {
   const app = openTestApp()
   app.blog.addAccount('ann', 'admin')
   const headers = await app.blog.signIn('ann')
-  Object.assign(app.blog.comments, { queueCount: () => new Promise(() => undefined) })
+  let isHanging = false
+  app.blog.riak.hooks.queryIndex = (next, { type }) => {
+    if (type !== 'comments') return next()
+    isHanging = true
+    return new Promise(() => undefined)
+  }
   let response: Response | undefined
   void Promise.resolve(app.get('/admin/tokens', headers)).then((found) => (response = found))
   for (let waitedMs = 0; response === undefined && waitedMs < 2_000; waitedMs += 10) {
     await setImmediate()
     app.clock.advance(10)
   }
-  expect(response?.status).toBe(200)
+  expect([isHanging, response?.status]).toEqual([true, 200])
 })
 
 async function openActiveBlog(): Promise<TestApp> {
@@ -107,7 +114,7 @@ test.each([
 
 test('the dashboard marks an unreadable list as unavailable and shows the others', async () => {
   const app = await openActiveBlog()
-  app.blog.failing.set('adminPosts.page', new OperationError('BLOG_TIMEOUT', 'no answer'))
+  app.blog.riak.faults.fail({ call: 'queryIndex', type: 'posts' }, timeout)
   const html = await overview(app, 'admin')
   expect(html).toContain('temporarily unavailable')
   expect(html).not.toContain('No drafts')

@@ -74,7 +74,8 @@ test('a shared email address signs in the oldest account', async () => {
 })
 
 test('sign-in suggests the username if the accounts cannot be listed', async () => {
-  app.blog.failing.set('authors.list', new OperationError('BLOG_UNAVAILABLE', 'index query failed'))
+  const error = new OperationError('BLOG_UNAVAILABLE', 'index query failed')
+  app.blog.riak.faults.fail({ call: 'queryIndex', type: 'authors' }, error)
   const response = await signIn(known)
   expect(response.status).toBe(503)
   expect(await response.text()).toContain('with your username')

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { loginTries } from '../../../../../src/web/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
@@ -163,15 +163,16 @@ describe('signing in', () => {
 
   test('returns 429 with Retry-After after too many attempts, preserving the username', async () => {
     for (let tries = 0; tries < loginTries; tries++) await signIn({ password: 'wrong' })
-    const verified = app.blog.calls.get('authors.verify')
+    const verify = vi.spyOn(app.blog.authors, 'verify')
     const rejected = await signIn()
     expect([rejected.status, rejected.headers.get('retry-after')]).toEqual([429, '15'])
     const html = await rejected.text()
     expect(html).toContain('Wait 15 seconds')
     expect(html).toContain('value="ana"')
-    expect(app.blog.calls.get('authors.verify')).toBe(verified)
+    expect(verify).not.toHaveBeenCalled()
     app.clock.advance(15_000)
     expect((await signIn()).status).toBe(303)
+    expect(verify).toHaveBeenCalledOnce()
   })
 
   test('still works from another IP address or a known device after many failed guesses', async () => {
@@ -196,23 +197,25 @@ describe('signing in', () => {
   })
 
   test('returns 503 without counting the attempt when the store is unavailable', async () => {
+    await app.blog.authors.read('ana')
+    app.blog.riak.faults.fail({ call: 'get', type: 'authors' }, unavailable)
     for (let tries = 0; tries < loginTries + 1; tries++) {
-      app.blog.failing.set('authors.verify', unavailable)
       const response = await signIn()
       expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
       const html = await response.text()
       expect(html).toContain('value="ana"')
       expect(html).not.toContain(testPassword)
-      app.blog.failing.clear()
     }
+    app.blog.riak.faults.clear()
     expect((await signIn()).status).toBe(303)
   })
 
   test('rejects a cross-site form', async () => {
+    const verify = vi.spyOn(app.blog.authors, 'verify')
     const response = await signIn({}, { 'sec-fetch-site': 'cross-site' })
     expect(response.status).toBe(403)
     expect(response.headers.getSetCookie()).toEqual([])
-    expect(app.blog.calls.get('authors.verify')).toBeUndefined()
+    expect(verify).not.toHaveBeenCalled()
   })
 
   test('redirects a user who is already signed in', async () => {
@@ -253,7 +256,7 @@ describe('signing out', () => {
 
   test('deletes the cookie and warns that the session remains when the store is unavailable', async () => {
     const session = await app.blog.signIn('ana')
-    app.blog.failing.set('sessions.signOut', unavailable)
+    app.blog.riak.faults.fail({ call: 'put', type: 'tokens' }, unavailable)
     const response = await app.form('/admin/logout', {}, { ...sameOrigin, ...session })
     expect(response.headers.get('location')).toBe('/admin/login?signed=here')
     expect(findSetCookie(response, sessionName)).toContain('Max-Age=0')
@@ -291,9 +294,11 @@ describe('a public page', () => {
 
   test('still renders when the session is invalid or cannot be read', async () => {
     const session = await app.blog.signIn('ana')
-    app.blog.failing.set('sessions.authenticate', unavailable)
-    expect((await app.get('/', session)).status).toBe(200)
-    app.blog.failing.clear()
+    app.blog.riak.faults.fail({ call: 'get', type: 'tokens' }, unavailable)
+    const response = await app.get('/', session)
+    expect(response.status).toBe(200)
+    expect(await response.text()).not.toContain('href="/admin"')
+    app.blog.riak.faults.clear()
     const stale = await app.get('/', { cookie: `ringpost_session=${'A'.repeat(43)}` })
     expect(await stale.text()).not.toContain('href="/admin"')
   })

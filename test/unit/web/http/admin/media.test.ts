@@ -77,7 +77,10 @@ describe('the media upload form', () => {
   })
 
   test('asks for the files again when the store is unavailable', async () => {
-    app.blog.failing.set('media.put', new OperationError('BLOG_TIMEOUT', 'no answer'))
+    app.blog.riak.faults.fail(
+      { call: 'put', type: 'media' },
+      new OperationError('BLOG_TIMEOUT', 'no answer'),
+    )
     const response = await send([['a.png', png]])
     expect(response.status).toBe(503)
     expect(await response.text()).toContain('select them again')

@@ -2,8 +2,10 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { queueSelectionMax } from '../../../../../src/web/http/admin/moderation/moderation-form.ts'
 import { queuePageComments } from '../../../../../src/web/http/admin/moderation/moderation.tsx'
+import { queueCountMax } from '../../../../../src/store/objects/index-pagination.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import type { CommentStatus, PostView } from '../../../../../src/store/blog/blog.ts'
+import { corruptObject } from '../../../../support/corrupt-object.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
@@ -100,15 +102,21 @@ describe('the moderation queue', () => {
 
   test('omits counts that cannot be read', async () => {
     await add('one')
-    app.blog.failing.set('comments.queueCount', new OperationError('BLOG_TIMEOUT', 'late'))
+    app.blog.riak.hooks.queryIndex = (next, { maxResults }) => {
+      const isCount = maxResults === queueCountMax + 1
+      return isCount ? Promise.reject(new OperationError('BLOG_TIMEOUT', 'late')) : next()
+    }
     const html = await show()
     expect(readSelections(html).size).toBe(1)
     expect(html).not.toContain('class="number"')
   })
 
   test('lists the ids of unreadable comments', async () => {
-    app.blog.unread = ['01HZ0000000000000000000000']
-    expect(await show()).toContain('01HZ0000000000000000000000')
+    const id = await add('one')
+    await corruptObject(app.blog.riak, 'comments', `${post.id}/${id}`)
+    const html = await show()
+    expect(findNotice(html)).toContain(id)
+    expect(readSelections(html).size).toBe(0)
   })
 
   test('supports pagination and search', async () => {
@@ -119,12 +127,14 @@ describe('the moderation queue', () => {
     const older = /href="([^"]*)" rel="next"/.exec(html)?.[1]?.replaceAll('&amp;', '&')
     const rest = await show(older!.slice(path.length))
     expect([...readSelections(rest).keys()]).toEqual(ids.slice(queuePageComments))
+    const found = await (await app.get(`${path}?find=text`, { cookie })).text()
+    expect(/href="([^"]*)" rel="next"/.exec(found)?.[1]).toMatch(/^(?=.*find=text).*cursor=/)
     expect([...readSelections(await show('?find=TEXT+23.')).keys()]).toHaveLength(1)
     expect(await show('?find=nowhere')).toContain('No results for “nowhere”.')
   })
 
   test('returns 503 with Retry-After when the store is unavailable', async () => {
-    app.blog.failing.set('comments.queue', new OperationError('BLOG_UNAVAILABLE', 'away'))
+    app.blog.riak.faults.fail({ type: 'comments' }, new OperationError('BLOG_UNAVAILABLE', 'away'))
     const response = await app.get(path, { cookie })
     expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
   })
@@ -220,11 +230,11 @@ describe('moderating comments', () => {
   test('failed comments of a bulk action are reported and stay selected for a retry', async () => {
     const ids = [await add('one'), await add('two'), await add('three')]
     const unavailable = new OperationError('BLOG_TIMEOUT', 'late')
-    app.blog.failing.set(`comments.moderate ${ids[1]!}`, unavailable)
+    app.blog.riak.faults.fail({ call: 'put', key: `${post.id}/${ids[1]!}` }, unavailable)
     const html = await press(await show(), ['all', 'approved'], ['yes'])
     expect(findNotice(html)).toContain('2 comments approved')
     expect(findNotice(html)).toContain('1 comment could not be updated.')
-    app.blog.failing.clear()
+    app.blog.riak.faults.clear()
     const again = sentForm(html, 'class="queue"')
     expect(again.getAll('pick[]')).toEqual([readSelections(html).get(ids[1]!)])
     again.append('all', 'approved')
@@ -243,15 +253,14 @@ describe('moderating comments', () => {
   })
 
   test('the redirect preserves the search and cursor', async () => {
-    for (let n = 0; n < queuePageComments + 2; n++) await add(`text ${n}`)
-    const older = /href="([^"]*)" rel="next"/.exec(await show('?find=text'))![1]!
-    const html = await show(older.replaceAll('&amp;', '&').slice(path.length))
+    for (const text of ['text 1', 'text 2']) await add(text)
+    const cursor = (await app.blog.comments.queue({ status: 'pending', limit: 1 })).next!
+    const html = await show(`?${new URLSearchParams({ find: 'text', cursor }).toString()}`)
     const [pick] = readSelections(html).values()
     const form = sentForm(html, 'class="queue"', { button: ['one', `spam ${pick!}`] })
     const location = new URL((await send(form)).headers.get('location')!, 'https://blog.example')
       .searchParams
-    const was = new URL(older.replaceAll('&amp;', '&'), 'https://blog.example').searchParams
-    expect(location.get('cursor')).toBe(was.get('cursor'))
+    expect(location.get('cursor')).toBe(cursor)
     expect(location.get('find')).toBe('text')
   })
 })
@@ -283,7 +292,7 @@ describe('moderation request checks', () => {
       post = (await app.blog.posts.create(input, { by: 'eve' })).post
       await add(`comment ${n}`)
     }
-    const html = await show()
+    const html = await (await app.get(path, { cookie })).text()
     const form = sentForm(html, 'class="queue"', { tick: ['yes'], button: ['all', 'approved'] })
     const response = await send(form)
     const lines = [...response.headers].map(([name, value]) => `${name}: ${value}\r\n`)
@@ -430,11 +439,14 @@ describe('replying from the queue', () => {
   test('keeps the text during an outage, in a form that can be sent again', async () => {
     const id = await add('question')
     const html = await show(`?reply=${id}`)
-    app.blog.failing.set('comments.add', new OperationError('BLOG_TIMEOUT', 'no answer'))
+    app.blog.riak.faults.fail(
+      { call: 'put', type: 'comments' },
+      new OperationError('BLOG_TIMEOUT', 'no answer'),
+    )
     const failed = await reply(html, 'My reply')
     const page = await failed.text()
     expect([failed.status, await findHtmlErrors(page)]).toEqual([503, []])
-    app.blog.failing.clear()
+    app.blog.riak.faults.clear()
     await app.form(`${path}/reply`, sentForm(page, 'id="reply-form"'), { cookie, ...sameOrigin })
     expect(await readReplies()).toMatchObject([{ body: 'My reply' }])
   })

@@ -67,7 +67,7 @@ test('a reset request gets the same response for every name, before the account 
   await app.get('/admin/forgotten')
   const gate = new EventTarget()
   const opened = new Promise<void>((resolve) => gate.addEventListener('open', () => resolve()))
-  app.blog.delay = () => opened
+  app.blog.riak.hooks = { beforeGet: () => opened, beforeQuery: () => opened }
   for (const name of ['nobody', 'nobody@example.org', 'bob', 'ana']) {
     const response = await requestReset(name)
     expect([response.status, response.headers.get('location')]).toEqual([

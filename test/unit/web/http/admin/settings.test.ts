@@ -87,7 +87,7 @@ describe('the settings page', () => {
     const [one, two] = [await open(), await open()]
     await app.form('/admin/settings', { ...one, title: 'One' }, headers)
     await app.form('/admin/settings', { ...two, tagline: 'Two' }, headers)
-    expect(app.blog.site_settings).toMatchObject({ title: 'One', tagline: 'Two' })
+    expect(await app.blog.settings()).toMatchObject({ title: 'One', tagline: 'Two' })
   })
 
   test('preserves invalid input and shows each error beside its field', async () => {
@@ -103,7 +103,7 @@ describe('the settings page', () => {
     expect(page).toContain('id="title-error"')
     expect(page).toContain('evil javascript:alert(1)</textarea>')
     expect(page).toContain('&lt;/textarea&gt;&lt;b&gt;</textarea>')
-    expect(app.blog.site_settings.title).toBe('Ring of Keys')
+    expect((await app.blog.settings()).title).toBe('Ring of Keys')
     // The corrected form still tracks which fields were changed.
     const again = await app.form(
       '/admin/settings',
@@ -111,7 +111,11 @@ describe('the settings page', () => {
       headers,
     )
     expect(again.status).toBe(303)
-    expect(app.blog.site_settings).toMatchObject({ title: 'X', stuff: [], about: '</textarea><b>' })
+    expect(await app.blog.settings()).toMatchObject({
+      title: 'X',
+      stuff: [],
+      about: '</textarea><b>',
+    })
   })
 
   test('localises validation errors', async () => {
@@ -140,12 +144,15 @@ describe('the settings page', () => {
     expect((await app.form('/admin/settings', { ...fields, title: 'E' }, editor)).status).toBe(403)
     const foreign = { ...headers, 'sec-fetch-site': 'cross-site' }
     expect((await app.form('/admin/settings', { ...fields, title: 'F' }, foreign)).status).toBe(403)
-    expect(app.blog.site_settings.title).toBe('Ring of Keys')
+    expect((await app.blog.settings()).title).toBe('Ring of Keys')
   })
 
   test('preserves the input when the store is unavailable', async () => {
     const fields = await open()
-    app.blog.failing.set('changeSettings', new OperationError('BLOG_UNAVAILABLE', 'gone'))
+    app.blog.riak.faults.fail(
+      { call: 'put', type: 'sites' },
+      new OperationError('BLOG_UNAVAILABLE', 'gone'),
+    )
     const response = await app.form(
       '/admin/settings',
       { ...fields, title: 'Kept <words>' },

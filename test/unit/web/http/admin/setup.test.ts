@@ -191,14 +191,17 @@ describe('the setup link', () => {
 
   test('stays valid after a store failure', async () => {
     const unavailable = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
-    app.blog.failing.set('authors.add', unavailable)
+    app.blog.riak.faults.fail({ call: 'put', type: 'authors' }, unavailable)
     expect((await send()).status).toBe(503)
-    app.blog.failing.clear()
+    app.blog.riak.faults.clear()
     expect((await send()).status).toBe(303)
   })
 
   test('creates the account and redirects to login if the session cannot be stored', async () => {
-    app.blog.failing.set('sessions.start', new OperationError('BLOG_TIMEOUT', 'no answer'))
+    app.blog.riak.faults.fail(
+      { call: 'put', type: 'tokens' },
+      new OperationError('BLOG_TIMEOUT', 'no answer'),
+    )
     const response = await send()
     expect(response.headers.get('location')).toBe('/admin/login?signed=ready')
     expect(await app.blog.authors.list()).toHaveLength(1)

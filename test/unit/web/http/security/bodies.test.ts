@@ -1,6 +1,6 @@
 /** Body size limits for every endpoint. For slow bodies, see `server/slow-clients.test.ts`. */
 
-import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import { openUpload } from '../../../../../src/web/http/admin/importing/upload-stream.ts'
 import { adminRoutes } from '../../../../../src/web/http/admin/routes.ts'
@@ -9,7 +9,6 @@ import { startPageServer } from '../../../../../src/assembly/server/http-server.
 import { limits } from '../../../../../src/common/limits.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
 import { buildRawRequest, openRaw, sendRaw } from '../../../../support/raw-http.ts'
-import { fillSampleBlog } from '../../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { fakeClock } from '../../../../support/fake-clock.ts'
 
@@ -27,19 +26,19 @@ const form = {
 }
 const token = { authorization: 'Bearer W' }
 const chunkBytes = 65_536
+const chunk = new Uint8Array(chunkBytes).fill(0x61)
 
 let app: TestApp
 let endpoints: readonly Endpoint[]
-beforeEach(async () => {
+beforeAll(async () => {
   const { offer } = openSetup({
     clock: fakeClock(),
     random: seededRandom(1),
     onDone: () => Promise.resolve(),
   })
   app = openTestApp({ setup: offer })
-  await fillSampleBlog(app.blog)
-  const { posts } = (await (await app.get('/api/posts')).json()) as { posts: { id: string }[] }
-  const id = posts[0]?.id ?? ''
+  const input = { title: 'Short', status: 'published' } as const
+  const { id } = (await app.blog.posts.create(input, { by: 'ann' })).post
   const endpoint = (
     method: string,
     path: string,
@@ -75,7 +74,7 @@ async function sendEndlessBody(
     {
       pull(controller) {
         bytesRead += chunkBytes
-        controller.enqueue(new Uint8Array(chunkBytes).fill(0x61))
+        controller.enqueue(chunk)
       },
     },
     { highWaterMark: 0 },
@@ -99,6 +98,21 @@ async function expectTooLarge(response: Response, { path, bytesMax }: Endpoint):
 }
 
 describe('an oversized request body', () => {
+  // No such request may cause a write or a password check.
+  beforeEach(async () => {
+    const { riak, authors } = app.blog
+    await app.blog.settle()
+    const spies = [
+      vi.spyOn(riak, 'put'),
+      vi.spyOn(riak, 'delete'),
+      vi.spyOn(riak, 'updateCounter'),
+      vi.spyOn(authors, 'verify'),
+    ]
+    return () => {
+      for (const spy of spies) expect(spy).not.toHaveBeenCalled()
+    }
+  })
+
   test('is read only up to the limit without Content-Length, and gets a 413', async () => {
     expect(endpoints.length).toBeGreaterThan(12)
     for (const endpoint of endpoints) {
@@ -122,17 +136,6 @@ describe('an oversized request body', () => {
       await expectTooLarge(response, endpoint)
       expect(bytesRead, endpoint.path).toBeLessThanOrEqual(endpoint.bytesMax + 2 * chunkBytes)
     }
-  })
-
-  test('causes no write and no password check', async () => {
-    app.blog.calls.clear()
-    for (const endpoint of endpoints) await sendEndlessBody(endpoint)
-    const operations = [...app.blog.calls.keys()]
-    expect(
-      operations.filter((operation) =>
-        /add|create|save|change|verify|edit|moderate/.test(operation),
-      ),
-    ).toEqual([])
   })
 })
 

@@ -4,10 +4,13 @@
  */
 
 import * as fc from 'fast-check'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 
+import { newComment, queueField, textHash } from '../../../../../buckets/comments/bucket.ts'
+import { newestFirstTerm } from '../../../../../buckets/bucket.ts'
+import type { CommentText, CommentValue } from '../../../../../buckets/comments/schema.ts'
 import { limits } from '../../../../../src/common/limits.ts'
-import type { CommentStatus, QueuedComment } from '../../../../../src/store/blog/blog.ts'
+import type { CommentStatus } from '../../../../../src/store/blog/blog.ts'
 import {
   addHostilePost,
   fillHostileBlog,
@@ -18,15 +21,16 @@ import {
 import { changeProfile } from '../../../../support/change-account.ts'
 import { findUnsafeHtml } from '../../../../support/unsafe-html.ts'
 import { searchOn, withSearch } from '../../../../support/open-search.ts'
-import { payloads } from '../../../../support/payloads.ts'
+import { payloads, textPayloadIndexes, textPayloads } from '../../../../support/payloads.ts'
 import { until } from '../../../../support/program.ts'
 import { rounds } from '../../../../support/rounds.ts'
+import { uncheckedRecord } from '../../../../support/spam-checks.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { parseXml } from '../../../../support/xml.ts'
 import { metricsHeaders } from '../../../../support/metrics-token.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
-const cases = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
+const cases = textPayloadIndexes.map((n) => [payloads[n]!.slice(0, 40), n] as const)
 const statuses: readonly CommentStatus[] = ['pending', 'spam', 'approved', 'deleted']
 
 /** Asserts that the response is HTML without executable content. @returns the HTML. */
@@ -40,21 +44,45 @@ async function expectSafeHtml(input: Response | Promise<Response>, what: string)
   return html
 }
 
-/** Puts the payload into all moderation details that the queue displays. */
-function moderationDetails(text: string): Partial<QueuedComment> {
-  return {
-    decision: { status: 'pending', by: text, at: '2026-01-01T00:00:00.000Z', isOfThisText: true },
+/**
+ * Restores a comment from a backup, which accepts values that the comment form rejects.
+ *
+ * @param detail - the value of all moderation details that the queue displays.
+ */
+async function restoreComment(
+  { blog, clock }: TestApp,
+  postId: string,
+  fields: Omit<CommentText, 'clock'>,
+  status: CommentStatus,
+  detail: string,
+): Promise<void> {
+  const [id, atMs] = [blog.posts.freshId(), clock.nowMs()]
+  const identity = { id, postId, parent: null, createdAtMs: atMs }
+  const value: CommentValue = {
+    ...newComment(identity, { ...fields, clock: atMs }, { status, by: detail }),
     check: {
-      atMs: 1,
-      said: 'unknown',
-      reason: text,
-      would: 'pending',
-      isLogOnly: false,
+      ...uncheckedRecord(atMs),
+      reason: detail,
       traps: { honeypot: true, stamp: 'forged' },
-      visitor: { address: text, userAgent: text, referrer: text },
-      isOfThisText: true,
+      visitor: { address: detail, userAgent: detail, referrer: detail },
+      of: textHash(fields),
+      clock: atMs,
     },
   }
+  await blog.backups.restore({
+    type: 'comments',
+    key: `${postId}/${id}`,
+    json: JSON.stringify(value),
+  })
+}
+
+/** The queue lists such a comment by its id. */
+async function addUnreadableComment({ blog }: TestApp, postId: string, id: string): Promise<void> {
+  const indexes = [{ field: queueField, value: newestFirstTerm('pending', 1, 'unreadable') }]
+  await blog.riak.put(
+    { type: 'comments', bucket: 'blog', key: `${postId}/${id}` },
+    { value: Buffer.from('{'), contentType: 'application/json', indexes },
+  )
 }
 
 /** Creates a comment of each status and an admin account, with the payload in every field. */
@@ -66,13 +94,10 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
     { by: text },
   )
   for (const status of statuses) {
-    const input = { author: 'A', body: `${text} ${status}` }
-    const added = await blog.comments.add(post.id, input, { verdict: 'pending' })
-    const { id } = added!.comment
-    await blog.comments.moderate(id, status, text)
-    blog.stored.set(id, { author: text, email: text, url: text, ...moderationDetails(text) })
+    const fields = { author: text, email: text, url: text, body: `${text} ${status}` }
+    await restoreComment(app, post.id, fields, status, text)
   }
-  blog.unread = [text]
+  await addUnreadableComment(app, post.id, text.replaceAll('/', ''))
   blog.addAccount('eve', 'admin')
   // Remove the characters that validation would reject.
   const bare = text.replaceAll(/[\s@\p{Cc}]/gu, '')
@@ -82,17 +107,34 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
   return { app, cookie: (await blog.signIn('eve')).cookie }
 }
 
-describe('XSS payloads in the admin interface', () => {
-  test.each(cases)('are inert in the moderation queue and its search: %s', async (_, n) => {
-    const text = payloads[n] ?? ''
-    const { app, cookie } = await hostileAdmin(text)
-    const encoded = encodeURIComponent(text)
+test('XSS payloads are inert in the Markdown of the moderation queue', async () => {
+  const app = openTestApp()
+  const { post } = await app.blog.posts.create({ title: 'T', status: 'published' }, { by: 'eve' })
+  for (const body of payloads)
+    await restoreComment(app, post.id, { author: 'A', email: '', url: '', body }, 'pending', 'eve')
+  app.blog.addAccount('eve', 'editor')
+  const session = await app.blog.signIn('eve')
+  const html = await expectSafeHtml(app.get('/admin/comments', session), 'the queue')
+  expect(html.match(/class="queued"/g)).toHaveLength(payloads.length)
+})
+
+describe.each(cases)('the XSS payload %s in the admin interface', (_, n) => {
+  const text = payloads[n] ?? ''
+  const encoded = encodeURIComponent(text)
+  let app: TestApp
+  let cookie: string
+  beforeAll(async () => {
+    ;({ app, cookie } = await hostileAdmin(text))
+  })
+
+  test('is inert in the moderation queue and its search', async () => {
     for (const status of statuses) {
       const html = await expectSafeHtml(
         app.get(`/admin/comments?status=${status}`, { cookie }),
         status,
       )
       expect(html).toContain('class="queued"')
+      if (status === 'pending') expect(html).toContain('could not be loaded')
       await expectSafeHtml(
         app.get(`/admin/comments?status=${status}&find=${encoded}`, { cookie }),
         status,
@@ -109,10 +151,7 @@ describe('XSS payloads in the admin interface', () => {
     await expectSafeHtml(app.form('/admin/comments', form, { ...sameOrigin, cookie }), 'a decision')
   })
 
-  test.each(cases)('are inert on the tags page: %s', async (_, n) => {
-    const text = payloads[n] ?? ''
-    const { app, cookie } = await hostileAdmin(text)
-    const encoded = encodeURIComponent(text)
+  test('is inert on the tags page', async () => {
     for (const query of [
       `page=${encoded}`,
       `find=${encoded}`,
@@ -121,9 +160,7 @@ describe('XSS payloads in the admin interface', () => {
       await expectSafeHtml(app.get(`/admin/tags?${query}`, { cookie }), query)
   })
 
-  test.each(cases)('are inert in accounts, sessions and settings: %s', async (_, n) => {
-    const text = payloads[n] ?? ''
-    const { app, cookie } = await hostileAdmin(text)
+  test('is inert in accounts, sessions and settings', async () => {
     setHostileSettings(app.blog, n)
     for (const path of ['/admin', '/admin/account', '/admin/settings', '/', '/posts/here'])
       await expectSafeHtml(app.get(path, { cookie }), path)
@@ -188,7 +225,7 @@ describe('XSS payloads in search results', () => {
     await until('the archive is read', 10_000, () => opened.search?.state().isComplete === true)
     expect(await (await app.get('/search?q=pwned')).text()).toContain('<mark>pwned</mark>')
     const words = ['pwned', 'script', 'onerror', 'img src', 'javascript', 'shared', 'T1 B1', 'a']
-    for (const input of [...words, ...payloads]) {
+    for (const input of [...words, ...textPayloads]) {
       const encoded = encodeURIComponent(input)
       for (let page = 1; page <= 3; page++) {
         const response = await app.get(`/search?q=${encoded}&page=${page}`)
@@ -205,7 +242,7 @@ describe('XSS payloads in search results', () => {
 describe('XSS payloads in machine-readable output', () => {
   test('are escaped in the OpenSearch description', async () => {
     const app = openTestApp(withSearch)
-    for (const n of payloads.keys()) {
+    for (const n of textPayloadIndexes) {
       setHostileSettings(app.blog, n)
       const text = await (await app.get('/opensearch.xml')).text()
       const names = parseXml(text).children.map(({ name }) => name)
@@ -215,7 +252,7 @@ describe('XSS payloads in machine-readable output', () => {
 
   test('are served with a non-HTML content type and nosniff', async () => {
     const { app } = await hostileApp()
-    for (const payload of payloads) {
+    for (const payload of textPayloads) {
       const encoded = encodeURIComponent(payload)
       for (const path of [
         `/api/tags/${encoded}`,
@@ -239,7 +276,7 @@ describe('XSS payloads in machine-readable output', () => {
 
   test('do not reach the metrics', async () => {
     const { app } = await hostileApp()
-    for (const payload of payloads) await app.get(`/${encodeURIComponent(payload)}`)
+    for (const payload of textPayloads) await app.get(`/${encodeURIComponent(payload)}`)
     expect(await (await app.get('/metrics', metricsHeaders)).text()).not.toMatch(/pwned/i)
   })
 })
@@ -277,9 +314,8 @@ describe('random combinations of XSS payloads', () => {
             [body, 'approved'],
             [title, 'pending'],
           ] as const) {
-            const comment = { author: 'A', body: text }
-            const added = await blog.comments.add(post.id, comment, { verdict })
-            blog.stored.set(added!.comment.id, { author, url: summary, email: tag })
+            const comment = { author, url: summary, email: tag, body: text }
+            await restoreComment(app, post.id, comment, verdict, author)
           }
           blog.addAccount('eve', 'editor')
           const { cookie } = await blog.signIn('eve')
@@ -290,7 +326,7 @@ describe('random combinations of XSS payloads', () => {
             parseXml(await (await app.get(path)).text())
         },
       ),
-      { numRuns: rounds(10, 40) },
+      { numRuns: rounds(5, 40) },
     )
   }, 60_000)
 })

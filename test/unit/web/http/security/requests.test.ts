@@ -3,7 +3,7 @@
  * `admin/next-path.test.ts` for sign-in redirects.
  */
 
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 
 import { recordingLog } from '../../../../support/open-blog.ts'
 import { testPassword } from '../../../../support/watched-blog.ts'
@@ -16,6 +16,12 @@ async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Prom
   await fillSampleBlog(app.blog)
   return app
 }
+
+/** Serves the tests that neither write nor need an empty cache. */
+let honest: TestApp
+beforeAll(async () => {
+  honest = await openSample()
+})
 
 const shared = [
   '/',
@@ -31,8 +37,15 @@ const shared = [
 ]
 
 describe('cache poisoning', () => {
+  // Each test is the first to request its path from one of these.
+  let byHeader: TestApp
+  let byQuery: TestApp
+  beforeAll(async () => {
+    byHeader = await openSample()
+    byQuery = await openSample()
+  })
+
   test.each(shared)('spoofed host headers do not affect %s', async (path) => {
-    const target = await openSample()
     const spoofedHeaders = {
       host: 'evil.example',
       'x-forwarded-host': 'evil.example',
@@ -44,22 +57,19 @@ describe('cache poisoning', () => {
       origin: 'https://evil.example',
       referer: 'https://evil.example/',
     }
-    const poisoned = await (await target.get(path, spoofedHeaders)).text()
-    const honest = await openSample()
+    const poisoned = await (await byHeader.get(path, spoofedHeaders)).text()
     expect(poisoned).not.toMatch(/evil|gopher|:64666/)
-    expect(await (await target.get(path)).text()).toBe(poisoned)
+    expect(await (await byHeader.get(path)).text()).toBe(poisoned)
     expect(await (await honest.get(path)).text()).toBe(poisoned)
   })
 
   test.each(shared)('unknown query parameters do not affect %s', async (path) => {
-    const app = await openSample()
-    const first = await (await app.get(`${path}?evil="><evil>&utm_source=evil`)).text()
+    const first = await (await byQuery.get(`${path}?evil="><evil>&utm_source=evil`)).text()
     expect(first).not.toContain('evil')
-    expect(await (await app.get(path)).text()).toBe(first)
+    expect(await (await byQuery.get(path)).text()).toBe(first)
   })
 
   test('personalised pages do not enter the cache', async () => {
-    const honest = await openSample()
     const queries = ['reply=x', 'comment=held', 'comment=deleted', 'comments=c1', 'a=b&reply=x']
     for (const query of queries) {
       const app = await openSample()
@@ -72,14 +82,13 @@ describe('cache poisoning', () => {
   })
 
   test('redirects stay on this site regardless of Host', async () => {
-    const app = await openSample()
     for (const path of [
       '/2017/12/everything.html',
       '/posts/short/',
       '//evil.example/',
       '/\\evil',
     ]) {
-      const { status, headers } = await app.get(path, { host: 'evil.example' })
+      const { status, headers } = await honest.get(path, { host: 'evil.example' })
       const location = headers.get('location')
       if (location === null) expect(status, path).toBeGreaterThanOrEqual(400)
       else expect(location, path).toMatch(/^\/(?![/\\])|^https:\/\/blog\.example\//)
@@ -161,7 +170,6 @@ describe('path traversal', () => {
   test.each(traversals)(
     'fails under assets, media, posts, archive and sitemap paths: %s',
     async (traversal) => {
-      const app = await openSample()
       const roots = [
         '/assets',
         '/media',
@@ -171,7 +179,7 @@ describe('path traversal', () => {
         '/sitemap-',
       ]
       for (const root of roots) {
-        const response = await app.get(`${root}/${traversal}`)
+        const response = await honest.get(`${root}/${traversal}`)
         expect([400, 404], `${root}/${traversal}`).toContain(response.status)
         expect(await response.text()).not.toMatch(/"dependencies"|root:|createApp/)
       }
@@ -197,9 +205,11 @@ describe('logging', () => {
     // Failed sign-ins log the IP address so that it can be blocked. Comments must not.
     const commenter = { ...from, 'x-forwarded-for': '198.51.100.99' }
     await app.form('/posts/short/comments', comment, commenter)
-    app.blog.failing.set('comments.add', new Error('the store broke'))
-    await app.form('/posts/short/comments', { ...comment, body: 'secret again' }, commenter)
-    app.blog.failing.set('posts.bySlug', new Error('the store broke'))
+    const crash = () => Promise.reject(new Error('the store broke'))
+    app.blog.riak.hooks.beforePut = crash
+    const again = { ...comment, body: 'secret again' }
+    expect((await app.form('/posts/short/comments', again, commenter)).status).toBe(500)
+    app.blog.riak.hooks.beforeGet = crash
     expect((await app.get('/posts/not-seen-yet?token=query-secret')).status).toBe(500)
 
     const written = JSON.stringify(log.lines, (_, value: unknown) =>

@@ -1,6 +1,6 @@
 /** Session fixation, password guessing and account enumeration. Normal sign-in is covered by `admin/login.test.ts`. */
 
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { openSetup } from '../../../../../src/assembly/startup/first-account.ts'
 import {
@@ -110,16 +110,18 @@ describe('session fixation', () => {
 })
 
 describe('the sign-in rate limit', () => {
+  const watchPasswordChecks = () => vi.spyOn(app.blog.authors, 'verify').mockClear()
+
   /** @returns the number of attempts whose password was verified. */
   async function countVerified(
     guesses: Iterable<readonly [fields: StringMap, headers: StringMap]>,
   ): Promise<number> {
-    const before = app.blog.calls.get('authors.verify') ?? 0
+    const verify = watchPasswordChecks()
     for (const [fields, headers] of guesses) {
       const { status } = await signIn({ password: 'a wrong guess', ...fields }, headers)
       expect([401, 429]).toContain(status)
     }
-    return (app.blog.calls.get('authors.verify') ?? 0) - before
+    return verify.mock.calls.length
   }
 
   test('allows five attempts per account and IP address, regardless of other input', async () => {
@@ -142,13 +144,13 @@ describe('the sign-in rate limit', () => {
   })
 
   test('counts concurrent attempts', async () => {
-    const before = app.blog.calls.get('authors.verify') ?? 0
+    const verify = watchPasswordChecks()
     const all = Array.from({ length: 40 }, (_, n) =>
       signIn({ password: `guess ${n}` }, at('203.0.113.9')),
     )
     const statuses = (await Promise.all(all)).map(({ status }) => status)
     expect(statuses.filter((status) => status === 401)).toHaveLength(loginTries)
-    expect((app.blog.calls.get('authors.verify') ?? 0) - before).toBe(loginTries)
+    expect(verify).toHaveBeenCalledTimes(loginTries)
   })
 
   test('allows one IP address 30 attempts across accounts, then one every ten seconds', async () => {
@@ -188,12 +190,12 @@ describe('the sign-in rate limit', () => {
 
   test('also applies to the change password form', async () => {
     const { cookie } = await app.blog.signIn('ana')
-    const before = app.blog.calls.get('authors.verify') ?? 0
+    const verify = watchPasswordChecks()
     for (let n = 0; n < 30; n++) {
       const guess = { old: `guess ${n}`, password: 'some other words', again: 'some other words' }
       await app.form('/admin/account/password', guess, { ...sameOrigin, cookie })
     }
-    expect((app.blog.calls.get('authors.verify') ?? 0) - before).toBe(loginTries)
+    expect(verify).toHaveBeenCalledTimes(loginTries)
   })
 })
 

@@ -60,7 +60,7 @@ describe('template scripts run', () => {
     expect(cookie).toContain('ringpost_')
     const location = sent.headers.get('location') ?? ''
     expect(listAllowed(await app.get(location, { cookie }))).toEqual(all)
-    app.blog.failure = outage
+    app.blog.riak.faults.fail({}, outage)
     expect(listAllowed(await app.get('/posts/tea', { cookie }))).toEqual(all)
   })
 
@@ -93,7 +93,7 @@ describe('template scripts do not run', () => {
   test('on the outage copy for a signed-in user', async () => {
     const { app, session } = await openBlog()
     await app.get('/posts/tea')
-    app.blog.failure = outage
+    app.blog.riak.faults.fail({}, outage)
     const response = await app.get('/posts/tea', session)
     expect([response.headers.get('ringpost-stale'), listAllowed(response)]).toEqual(['1', []])
     expect(listAllowed(await app.get('/posts/tea'))).toEqual(all)
@@ -104,7 +104,7 @@ describe('template scripts do not run', () => {
     const etag = (await app.get('/posts/tea')).headers.get('etag') ?? ''
     app.clock.advance(120_000)
     const blocked = vi.fn<() => Promise<void>>(() => new Promise(() => undefined))
-    app.blog.delay = blocked
+    app.blog.riak.hooks.beforeGet = blocked
     for (let n = 0; n < mainLimits.slots; n++) void app.get(`/api/posts/${post.id}?r=1&_=${n}`)
     await vi.waitFor(() =>
       expect(blocked.mock.calls.length).toBeGreaterThanOrEqual(mainLimits.slots),
@@ -157,7 +157,7 @@ describe('template scripts do not run', () => {
       const mistyped = '/preview/x?key=a'
       for (const path of ['/mail?key=a', '/subscription?key=a', mistyped, mistyped])
         await check(path)
-      app.blog.failure = outage
+      app.blog.riak.faults.fail({}, outage)
       await check(preview)
     },
   )
