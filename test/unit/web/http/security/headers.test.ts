@@ -1,14 +1,22 @@
 /** Security headers on every kind of response. */
 
-import { beforeEach, describe, expect, test } from 'vitest'
-import { fillSampleBlog } from '../../../../support/sample-blog.ts'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
-let app: TestApp
+async function openBlog(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
+  const app = openTestApp(options)
+  await app.blog.posts.create(
+    { title: 'Short', body: 'A few words.', tags: ['riak'], status: 'published' },
+    { by: 'ann' },
+  )
+  await app.blog.settle()
+  return app
+}
 
-beforeEach(async () => {
-  app = openTestApp()
-  await fillSampleBlog(app.blog)
+/** Shared by the tests that do not need an empty cache. */
+let app: TestApp
+beforeAll(async () => {
+  app = await openBlog()
 })
 
 const pages = ['/', '/posts/short', '/tags', '/archive', '/nowhere', '/admin/login']
@@ -36,8 +44,7 @@ describe('security headers', () => {
 
   test('the CSP does not break a site served over plain HTTP', async () => {
     for (const publicUrl of ['https://blog.example', 'http://nas.home:3000']) {
-      const blog = openTestApp({ publicUrl })
-      await fillSampleBlog(blog.blog)
+      const blog = await openBlog({ publicUrl })
       for (const path of ['/', '/admin/login']) {
         const policy = (await blog.get(path)).headers.get('content-security-policy')
         expect(policy).toContain("img-src 'self' http: https: data:")
@@ -56,8 +63,7 @@ describe('security headers', () => {
   })
 
   test('HSTS is sent only if the public URL is HTTPS', async () => {
-    const plain = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
-    await fillSampleBlog(plain.blog)
+    const plain = await openBlog({ publicUrl: 'http://127.0.0.1:3000' })
     for (const path of ['/', '/posts/short', '/nowhere', '/api/posts', '/admin/login']) {
       const secure = (await app.get(path)).headers.get('strict-transport-security')
       expect([path, secure]).toEqual([path, 'max-age=31536000'])
@@ -88,12 +94,11 @@ describe('untrusted request input', () => {
     { 'accept-encoding': 'identity;q=0, evil' },
     { range: 'bytes=0-3' },
   ])('the headers %o do not poison the cache', async (headers) => {
-    const clean = openTestApp()
-    await fillSampleBlog(clean.blog)
-    const expected = await clean.get('/posts/short?utm_source=evil')
-    const poisoned = await app.get('/posts/short', headers)
+    const target = await openBlog()
+    const expected = await app.get('/posts/short?utm_source=evil')
+    const poisoned = await target.get('/posts/short', headers)
     expect(poisoned.status).toBe(200)
-    const next = await app.get('/posts/short')
+    const next = await target.get('/posts/short')
     const text = await next.text()
     expect(text).toBe(await expected.text())
     expect(text).not.toContain('evil')
@@ -102,11 +107,12 @@ describe('untrusted request input', () => {
   })
 
   test('a foreign Host appears in no link, redirect or cached page', async () => {
+    const target = await openBlog()
     for (const path of ['/', '/feed.atom', '/tags/Riak', '/sitemap.xml']) {
-      const response = await app.get(`http://evil.example${path}`)
+      const response = await target.get(`http://evil.example${path}`)
       const all = `${response.headers.get('location') ?? ''} ${await response.text()}`
       expect(all).not.toContain('evil.example')
-      expect(await (await app.get(path)).text()).not.toContain('evil.example')
+      expect(await (await target.get(path)).text()).not.toContain('evil.example')
     }
   })
 

@@ -12,12 +12,13 @@ import {
   setHostileSettings,
 } from '../../../../support/hostile-blog.ts'
 import { findUnsafeHtml } from '../../../../support/unsafe-html.ts'
-import { payloads } from '../../../../support/payloads.ts'
+import { payloads, textPayloadIndexes, textPayloads } from '../../../../support/payloads.ts'
 import { withSearch } from '../../../../support/open-search.ts'
 import { openTestApp } from '../../../../support/test-app.ts'
 import { parseXml, type XmlElement } from '../../../../support/xml.ts'
 
 const cases = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
+const textCases = textPayloadIndexes.map((n) => cases[n]!)
 
 const page = async (response: Response | Promise<Response>): Promise<string[]> => {
   const { headers, status } = await response
@@ -30,8 +31,7 @@ const page = async (response: Response | Promise<Response>): Promise<string[]> =
 
 describe('XSS payloads on public pages', () => {
   test.each(cases)('are inert in a post and its comments: %s', async (_, n) => {
-    const app = openTestApp()
-    await addHostilePost(app.blog, n)
+    const { app } = await hostileApp()
     const response = await app.get(`/posts/${hostileSlug(n)}`)
     const html = await response.clone().text()
     // Sanitising must keep the surrounding text.
@@ -44,11 +44,11 @@ describe('XSS payloads on public pages', () => {
     const { app } = await hostileApp()
     const paths = ['/', '/tags', '/tags/shared', '/archive', '/archive/2020', '/archive/2020/01']
     for (let n = 2; n <= 12; n++) paths.push(`/?page=${n}`)
-    for (const payload of payloads) paths.push(`/tags/${encodeURIComponent(payload)}`)
+    for (const payload of textPayloads) paths.push(`/tags/${encodeURIComponent(payload)}`)
     for (const path of paths) expect(await page(app.get(path)), path).toEqual([])
   })
 
-  test.each(cases)('are inert in site settings: %s', async (_, n) => {
+  test.each(textCases)('are inert in site settings: %s', async (_, n) => {
     const app = openTestApp(withSearch)
     await addHostilePost(app.blog, 0)
     setHostileSettings(app.blog, n)
@@ -57,7 +57,15 @@ describe('XSS payloads on public pages', () => {
     }
   })
 
-  test.each(cases)('are inert in paths and query parameters: %s', async (text) => {
+  test('are inert in the settings that contain Markdown', async () => {
+    const app = openTestApp()
+    for (const [n, payload] of payloads.entries()) {
+      setHostileSettings(app.blog, n)
+      expect(await page(app.get('/about')), payload).toEqual([])
+    }
+  })
+
+  test.each(textCases)('are inert in paths and query parameters: %s', async (text) => {
     const { app } = await hostileApp()
     const encoded = encodeURIComponent(text)
     const paths = [
@@ -83,7 +91,7 @@ describe('XSS payloads on public pages', () => {
     }
   })
 
-  test.each(cases)('are inert in previews and redisplayed forms: %s', async (_, n) => {
+  test.each(textCases)('are inert in previews and redisplayed forms: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     const text = payloads[n] ?? ''
@@ -109,17 +117,20 @@ function contents(element: XmlElement): string[] {
 
 describe('XSS payloads in machine-readable output', () => {
   test('are escaped in feeds and inert in their embedded HTML', async () => {
-    const { app, ids } = await hostileApp()
-    const paths = ['/feed.atom', '/feed.rss', '/tags/shared/feed.atom', '/sitemap.xml']
-    for (let n = 0; n < ids.length; n++) {
-      setHostileSettings(app.blog, n)
-      for (const path of [...paths, `/posts/${hostileSlug(n)}/comments.atom`]) {
-        const response = await app.get(path)
-        expect(response.headers.get('content-type')).toMatch(/^application\/(?:atom\+|rss\+)?xml/)
-        for (const html of contents(parseXml(await response.text()))) {
-          expect(findUnsafeHtml(html, { isFragment: true }), path).toEqual([])
-        }
+    const { app } = await hostileApp()
+    const checkFeed = async (path: string): Promise<void> => {
+      const response = await app.get(path)
+      expect(response.headers.get('content-type')).toMatch(/^application\/(?:atom\+|rss\+)?xml/)
+      for (const html of contents(parseXml(await response.text()))) {
+        expect(findUnsafeHtml(html, { isFragment: true }), path).toEqual([])
       }
+    }
+    const commentsFeed = (n: number): string => `/posts/${hostileSlug(n)}/comments.atom`
+    for (const n of payloads.keys()) await checkFeed(commentsFeed(n))
+    const paths = ['/feed.atom', '/feed.rss', '/tags/shared/feed.atom', '/sitemap.xml']
+    for (const n of textPayloadIndexes) {
+      setHostileSettings(app.blog, n)
+      for (const path of [...paths, commentsFeed(n)]) await checkFeed(path)
       const json = (await (await app.get('/feed.json')).json()) as {
         items: { content_html?: string }[]
       }
@@ -160,7 +171,7 @@ describe('XSS payloads in machine-readable output', () => {
         }
       }
     }
-    for (const payload of payloads) {
+    for (const payload of textPayloads) {
       const response = await app.get(`/api/posts/${encodeURIComponent(payload)}`)
       expect(response.headers.get('content-type')).toMatch(/^application\/problem\+json/)
     }

@@ -16,7 +16,6 @@ import {
   sendRaw,
   type RawResponse,
 } from '../../../../support/raw-http.ts'
-import { fillSampleBlog } from '../../../../support/sample-blog.ts'
 import { openTestApp } from '../../../../support/test-app.ts'
 
 const servers: PageServer[] = []
@@ -24,7 +23,11 @@ let port: number
 
 async function startBlog(): Promise<number> {
   const app = openTestApp()
-  await fillSampleBlog(app.blog)
+  await app.blog.posts.create(
+    { title: 'Short', body: 'A few words.', tags: ['riak'], status: 'published' },
+    { by: 'ann' },
+  )
+  await app.blog.settle()
   const server = await startPageServer({ host: '127.0.0.1', port: 0 })
   servers.push(server)
   server.attach({ fetch: app.fetch })

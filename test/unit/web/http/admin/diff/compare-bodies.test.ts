@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 
 import { unescapeHtml } from '../../../../../../src/common/encoding/text.ts'
 import { compareMarkdown } from '../../../../../support/compare-markdown.ts'
+import { rounds } from '../../../../../support/rounds.ts'
 
 /** The HTML of the changed rows. */
 async function compare(before: string, after: string) {
@@ -160,7 +161,7 @@ test('an edit of any character changes the comparison, also beside a visible edi
         expect(await readMarks(edited)).not.toEqual(await readMarks(reworded))
       },
     ),
-    { numRuns: 300 },
+    { numRuns: rounds(100, 300) },
   )
 })
 

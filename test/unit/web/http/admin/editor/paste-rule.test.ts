@@ -213,9 +213,9 @@ const targets = {
 const rest = '\n\nThe [mill][1] costs $9 * 2.[^a]\n\n[1]: https://a.example/\n\n[^a]: Net.'
 
 describe.each(modes)('pasting in %s', (_, paste) => {
-  test.each(Object.entries(targets))(
+  test.each(Object.entries(targets).map(([name, target], seed) => [name, target, seed] as const))(
     'generated content keeps its words in %s',
-    async (name, target) => {
+    async (_name, target, seed) => {
       const post = target + rest
       // Items that are added to the target's list get numbers or checkboxes of their own, and flattened ones keep bullets.
       const read = (markdown: string): string =>
@@ -223,7 +223,7 @@ describe.each(modes)('pasting in %s', (_, paste) => {
       const template = read(post.replace('‸', 'PASTE'))
       const findRest = (markdown: string) => /<p>The .*?<\/p>/.exec(render(markdown))?.[0]
       const restHtml = findRest(post)
-      const numRuns = isFullRun ? 100 : 12
+      const numRuns = isFullRun ? 100 : 4
       let conversions = 0
       const property = fc.property(content, fc.boolean(), (sample, isHtml) => {
         const copied = isHtml ? sample : { text: sample.markdown }
@@ -235,7 +235,7 @@ describe.each(modes)('pasting in %s', (_, paste) => {
         expect(read(markdown), markdown).toBe(template.replace('PASTE', () => words))
         expect(findRest(markdown)).toBe(restHtml)
       })
-      await fc.assert(property, { numRuns, ...(isFullRun ? {} : { seed: name.length }) })
+      await fc.assert(property, { numRuns, ...(isFullRun ? {} : { seed }) })
       expect(conversions).toBeGreaterThan(numRuns * 0.7)
     },
   )

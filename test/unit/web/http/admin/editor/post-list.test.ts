@@ -62,26 +62,25 @@ test('the post list shows drafts, scheduled and published posts by default', asy
   expect(await titles('?shelf=draft')).toEqual(['Begun'])
 })
 
-test.each(['', '?tag=sea'])(
-  'paginating /admin/posts%s shows every post exactly once',
-  async (query) => {
-    const all: string[] = []
-    for (let at = 0; at < 2 * limits.adminPagePosts + 20; at++) {
-      all.push(`Post ${at}`)
-      await write(`Post ${at}`, {
-        tags: ['sea'],
-        status: at < limits.adminPagePosts ? 'draft' : 'published',
-      })
-    }
+test('paginating the post list, with or without a filter, shows every post exactly once', async () => {
+  const all: string[] = []
+  for (let at = 0; at < 2 * limits.adminPagePosts + 20; at++) {
+    all.push(`Post ${at}`)
+    await write(`Post ${at}`, {
+      tags: ['sea'],
+      status: at < limits.adminPagePosts ? 'draft' : 'published',
+    })
+  }
+  for (const query of ['', '?tag=sea']) {
     const seen: string[] = []
     for (let path: string | undefined = `/admin/posts${query}`; path !== undefined;) {
       const html = await show(unescapeHtml(path))
       seen.push(...titlesIn(html))
       path = /href="([^"]*)" rel="next"/.exec(html)?.[1]
     }
-    expect(seen.sort()).toEqual(all.sort())
-  },
-)
+    expect(seen.sort(), query).toEqual(all.toSorted())
+  }
+})
 
 test('the post list filters by tag, byline, month and type, including drafts', async () => {
   await write('May', { tags: ['Sea Fish'], author: 'Ola', publishedAt: '2020-05-31T23:30:00Z' })

@@ -35,6 +35,7 @@ import {
 } from '../../../../../../src/web/browser/rich-text/markdown/parse.ts'
 import { marks, nodes } from '../../../../../../src/web/browser/rich-text/schema.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+import { rounds } from '../../../../../support/rounds.ts'
 import { outlineDocument, outlinePage } from './outlines.ts'
 
 const sourceBlocks = ['<!-- a remark -->', '[guide]: /guide']
@@ -253,7 +254,7 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
         expect(author.rejections).toBe(0)
       },
     )
-    await fc.assert(property, { numRuns: 150 })
+    await fc.assert(property, { numRuns: rounds(40, 150) })
   })
 
   it('converge without losing a word while a co-author changes the syntax', async () => {
@@ -294,7 +295,7 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
         }
       },
     )
-    await fc.assert(property, { numRuns: 150 })
+    await fc.assert(property, { numRuns: rounds(40, 150) })
   })
 })
 
@@ -324,6 +325,6 @@ describe('parsing random Markdown', () => {
         expect(text.slice(end).trim()).toBe('')
       },
     )
-    await fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: rounds(200, 500) })
   })
 })

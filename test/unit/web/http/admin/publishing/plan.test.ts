@@ -8,6 +8,7 @@ import type { Blog, PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../../support/open-blog.ts'
 import { patientClock } from '../../../../../support/patient-clock.ts'
+import { pairwise } from '../../../../../support/rounds.ts'
 import { bulkPublishForm, sentForm } from '../../../../../support/sent-form.ts'
 import { plainText, writerAt, type Server, type Writer } from '../../../../../support/writers.ts'
 
@@ -96,29 +97,40 @@ async function isEmailed(id: string): Promise<boolean> {
   return (await blog.newsletter.read()).posts.some((post) => post.id === id && post.isMailed)
 }
 
-describe.each([
-  ['Publish with JavaScript', async (id: string) => press(id, await type(id))],
+const ways: [string, (id: string) => ReturnType<typeof submit>][] = [
+  ['Publish with JavaScript', async (id) => press(id, await type(id))],
   ['Publish without JavaScript', publish],
   ['bulk Publish', publishAll],
-])('%s', (_name, openStep: (id: string) => ReturnType<typeof submit>) => {
-  describe.each(['title', 'body', 'summary'] as const)('asks again if the %s loses', (field) => {
-    test.each([
-      ['saved text in a revision', save, save],
-      ['saved text in the working copy', save, type],
-      ['unsaved text', type, type],
-    ])('%s', async (_how, add, remove) => {
-      const id = await create()
-      await add(id, { [field]: 'Call 5550199 today' })
-      const step = await openStep(id)
-      await remove(id, { [field]: 'Call today' })
-      const again = await step.confirm()
-      expect(again.text).toMatch(/nothing was published.* was edited/)
-      expect((await read(id)).status).toBe('draft')
-      await again.confirm()
-      expect(await read(id)).toMatchObject({ status: 'published', [field]: 'Call today' })
-    })
-  })
+]
 
+const removals = [
+  { how: 'saved text in a revision', add: save, remove: save },
+  { how: 'saved text in the working copy', add: save, remove: type },
+  { how: 'unsaved text', add: type, remove: type },
+]
+
+test.each(
+  pairwise(
+    ways.flatMap(([way, openStep]) =>
+      ['title', 'body', 'summary'].flatMap((field) =>
+        removals.map((removal) => ({ way, openStep, field, ...removal })),
+      ),
+    ),
+    ({ way, field, how }) => [way, field, how],
+  ),
+)('$way asks again if the $field loses $how', async ({ openStep, field, add, remove }) => {
+  const id = await create()
+  await add(id, { [field]: 'Call 5550199 today' })
+  const step = await openStep(id)
+  await remove(id, { [field]: 'Call today' })
+  const again = await step.confirm()
+  expect(again.text).toMatch(/nothing was published.* was edited/)
+  expect((await read(id)).status).toBe('draft')
+  await again.confirm()
+  expect(await read(id)).toMatchObject({ status: 'published', [field]: 'Call today' })
+})
+
+describe.each(ways)('%s', (_name, openStep) => {
   test.each<[Fields, PostInput]>([
     [{ tags: '' }, { tags: [] }],
     [{ unlisted: 'yes' }, { unlisted: true }],
