@@ -10,7 +10,7 @@ import { Laboratory } from '../support/laboratory.ts'
 import { createToken, serve, stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 
-const sandbox = stage('cluster-blog')
+const sandbox = stage('five-nodes')
 let lab: Laboratory | undefined
 afterEach(async () => {
   await lab?.killAll()
@@ -95,33 +95,37 @@ async function startServer(name: string, nodes: readonly string[]): Promise<Blog
 }
 
 describe('a blog on five nodes', () => {
-  test('accepts all edits and moderation on a server connected to both sides of a partition', async () => {
-    const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember)
-    lab = laboratory
-    const side = await startServer('middle', await laboratory.addresses())
-    const written: { readonly post: Post; readonly comment: { readonly id: string } }[] = []
-    for (let n = 0; n < 24; n++) {
-      const post = await side.post(`Before ${n}`)
-      const comment = post && (await side.comment(post, `about ${n}`))
-      if (post !== undefined && comment !== undefined) written.push({ post, comment })
-    }
-    await laboratory.cut([1, 2], [3, 4, 5])
-    const writeAll = async (line: string, status: string): Promise<void> => {
-      for (const { post, comment } of written) {
-        await side.edit(post, line, 'changed')
-        await side.decide(comment.id, status)
+  // `simulator/failover.test.ts` covers this on virtual time, and `lab-scripting.test.ts` partitions real nodes.
+  test.runIf(isFullRun)(
+    'accepts all edits and moderation on a server connected to both sides of a partition',
+    async () => {
+      const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember)
+      lab = laboratory
+      const side = await startServer('middle', await laboratory.addresses())
+      const written: { readonly post: Post; readonly comment: { readonly id: string } }[] = []
+      for (let n = 0; n < 24; n++) {
+        const post = await side.post(`Before ${n}`)
+        const comment = post && (await side.comment(post, `about ${n}`))
+        if (post !== undefined && comment !== undefined) written.push({ post, comment })
       }
-    }
-    await writeAll('middle', 'spam')
-    // After detecting the partition, the server reads all replicas before each write.
-    await until('the server detects the partition', 60_000, async () => {
-      const ready = (await (await fetch(`${side.url}/readyz`)).json()) as { isSettled: boolean }
-      return !ready.isSettled
-    })
-    await writeAll('last line', 'approved')
-    expect(side.rejected).toEqual([])
-    await laboratory.heal()
-  })
+      await laboratory.cut([1, 2], [3, 4, 5])
+      const writeAll = async (line: string, status: string): Promise<void> => {
+        for (const { post, comment } of written) {
+          await side.edit(post, line, 'changed')
+          await side.decide(comment.id, status)
+        }
+      }
+      await writeAll('middle', 'spam')
+      // After detecting the partition, the server reads all replicas before each write.
+      await until('the server detects the partition', 60_000, async () => {
+        const ready = (await (await fetch(`${side.url}/readyz`)).json()) as { isSettled: boolean }
+        return !ready.isSettled
+      })
+      await writeAll('last line', 'approved')
+      expect(side.rejected).toEqual([])
+      await laboratory.heal()
+    },
+  )
 
   // `simulator/chaos.test.ts` injects the same faults into real processes in the default run.
   test.runIf(isFullRun)(

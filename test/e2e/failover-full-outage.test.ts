@@ -1,8 +1,17 @@
-/** A server process survives outages of all nodes. `simulator/full-outage.test.ts` checks its responses. */
+/** A server process survives outages of its only node. `simulator/full-outage.test.ts` checks its responses. */
 import { readdirSync, readlinkSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { openClusterBlog, publish } from '../support/cluster-blog.ts'
-import { residentMb, stage, until } from '../support/program.ts'
+import {
+  createPost,
+  createToken,
+  freeBasePort,
+  residentMb,
+  run,
+  serve,
+  stage,
+  until,
+} from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 
 /** The recovery target. The measured time is logged. */
@@ -18,18 +27,53 @@ const leakMbMax = 64
 describe('outage of all nodes', () => {
   const sandbox = stage('all-gone')
 
+  async function startBlog() {
+    const base = await freeBasePort()
+    const address = `127.0.0.1:${base + 17}`
+    const startNode = async () => {
+      const args = ['riak', 'start', '--riak-open', '--base-port', String(base)]
+      const started = sandbox.remember(run(args, sandbox.env()))
+      await until('the node is up', 60_000, () => started.stdout().includes(address))
+      return started
+    }
+    let node = await startNode()
+    const env = {
+      RIAK_NODES: address,
+      RINGPOST_DATA: join(sandbox.path(), 'blog'),
+      SESSION_SECRET: 'a secret of thirty-two characters!!',
+    }
+    const server = sandbox.remember(await serve(env))
+    const token = await createToken(env)
+    const { slug } = await createPost(server.url, token, { title: 'Before' })
+    return {
+      server,
+      slug,
+      write: (title: string, key: string) =>
+        fetch(`${server.url}/api/posts`, {
+          method: 'POST',
+          headers: {
+            authorization: `Bearer ${token}`,
+            'content-type': 'application/json',
+            'idempotency-key': key,
+          },
+          body: JSON.stringify({ title, body: 'Text.', status: 'published' }),
+        }),
+      killNode: () => node.kill(),
+      restartNode: async () => void (node = await startNode()),
+    }
+  }
+
   test('the server process stays alive and accepts writes again', async () => {
-    const blog = await openClusterBlog(sandbox)
+    const blog = await startBlog()
     const { url, child } = blog.server
-    await publish(url, blog.token, 'Before')
-    await blog.killAllNodes()
+    await blog.killNode()
     await until(
       '/readyz returns 503',
       10_000,
       async () => (await fetch(`${url}/readyz`)).status === 503,
     )
     expect((await blog.write('During', 'key')).status).toBe(503)
-    await blog.recoverAllNodes()
+    await blog.restartNode()
     await until('a write succeeds', 30_000, async () => (await blog.write('During', 'key')).ok)
     expect(child.exitCode).toBe(null)
     await blog.server.kill('SIGTERM')
@@ -39,15 +83,15 @@ describe('outage of all nodes', () => {
   test.runIf(isFullRun)(
     `leaks no sockets or memory over ${rounds} outages, measured after the first ${warmUp}`,
     async () => {
-      const blog = await openClusterBlog(sandbox)
+      const blog = await startBlog()
       const { url, child } = blog.server
       const pid = child.pid ?? 0
-      const slug = await publish(url, blog.token, 'Seen in every round')
+      const { slug } = blog
       await (await fetch(`${url}/posts/${slug}`)).text()
       const recoveryTimes: number[] = []
       const samples: { readonly sockets: number; readonly mb: number }[] = []
       for (let n = 1; n <= rounds; n++) {
-        await blog.killAllNodes()
+        await blog.killNode()
         const [stalePage, rejected] = await Promise.all([
           fetch(`${url}/posts/${slug}`, { headers: { cookie: 'ringpost_x=1' } }),
           blog.write(`Round ${n}`, `round-${n}`),
@@ -59,7 +103,7 @@ describe('outage of all nodes', () => {
         ])
         expect([n, rejected.status, rejected.headers.has('retry-after')]).toEqual([n, 503, true])
         await Promise.all([stalePage.arrayBuffer(), rejected.arrayBuffer()])
-        await blog.recoverAllNodes()
+        await blog.restartNode()
         const startedAt = performance.now()
         await until(`round ${n}: a write succeeds`, 30_000, async () => {
           const response = await blog.write(`Round ${n}`, `round-${n}`)

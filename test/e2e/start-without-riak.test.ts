@@ -55,6 +55,8 @@ describe('`ringpost serve` with unreachable RIAK_NODES', () => {
     expect([uncached.status, uncached.headers.get('retry-after')]).toEqual([503, '5'])
     const ready = await fetch(`${offlineServer.url}/readyz`)
     expect([ready.status, await ready.json()]).toMatchObject([503, { status: 'store away' }])
+    const write = () => createPost(offlineServer.url, token, { title: 'Too early' })
+    await expect(write()).rejects.toThrow(/^503: /)
 
     remember(await serve({ ...store.env, ...env() }, openNode))
     await until('the front page is fresh', 60_000, async () => {
@@ -62,6 +64,7 @@ describe('`ringpost serve` with unreachable RIAK_NODES', () => {
       return latest.status === 200 && latest.headers.get('ringpost-stale') === null
     })
     expect((await fetch(`${offlineServer.url}/readyz`)).status).toBe(200)
+    await write()
   })
 
   test('returns 503 with an explanation when no page is cached', async () => {
@@ -70,7 +73,7 @@ describe('`ringpost serve` with unreachable RIAK_NODES', () => {
     expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
     expect(response.headers.get('cache-control')).toContain('no-store')
     expect(await response.text()).toContain('Posts are temporarily unavailable')
-    for (const path of ['archive', 'subscribe', 'search?q=lamp', 'sitemap.xml']) {
+    for (const path of ['archive', 'subscribe', 'search?q=lamp', 'sitemap.xml', 'feed.atom']) {
       expect((await fetch(`${offlineServer.url}/${path}`)).status, path).toBe(503)
     }
     expect((await fetch(`${offlineServer.url}/robots.txt`)).status).toBe(200)

@@ -40,6 +40,8 @@ export interface TrafficOptions {
   readonly token: string
   readonly readers: number
   readonly seed?: number
+  /** The delay between the requests of each reader. */
+  readonly readPauseMs?: number
   /** The delay between writes. */
   readonly writePauseMs?: number
   /** Posts that already exist. */
@@ -170,7 +172,9 @@ export class Traffic {
 
   async #read(): Promise<void> {
     const headers = { cookie: 'ringpost_x=1' }
+    const { readPauseMs = 0 } = this.#options
     while (!this.#isStopped) {
+      if (readPauseMs > 0) await new Promise((later) => setTimeout(later, readPauseMs))
       const post = this.#pick(this.acknowledged)
       const draw = this.#random.uint32() % 10
       if (post === undefined || draw < 2) {
