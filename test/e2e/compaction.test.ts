@@ -8,6 +8,7 @@ import {
   serve,
   stage,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
 describe('erasing on the embedded store', { timeout: 150_000 }, () => {
   const { path, env, remember, forget } = stage('compaction')
@@ -15,7 +16,7 @@ describe('erasing on the embedded store', { timeout: 150_000 }, () => {
   const findFiles = (text: string) => findFilesContaining(path(), text)
 
   async function erase({ id }: { readonly id: string }): Promise<string> {
-    const { code, output } = await runToEnd(['erase', 'post', id, '--yes'], env())
+    const { code, output } = await runInProcess(['erase', 'post', id, '--yes'], env())
     expect(code).toBe(0)
     return output
   }
@@ -37,13 +38,13 @@ describe('erasing on the embedded store', { timeout: 150_000 }, () => {
     await server.kill('SIGKILL')
     forget(server)
     expect(findFiles(second.body)).not.toEqual([])
-    await runToEnd(['erase', 'list'], env())
+    await runInProcess(['erase', 'list'], env())
     expect(findFiles(second.body)).toEqual([])
   })
 
   test('refers to the procedure for a cluster if RIAK_NODES is set', async () => {
     const cluster = { ...env(), RIAK_NODES: `127.0.0.1:${await freePort()}` }
-    const { code, output } = await runToEnd(compact, cluster)
+    const { code, output } = await runInProcess(compact, cluster)
     expect([code, output]).toEqual([2, expect.stringContaining('#force-compaction-on-a-cluster')])
   })
 })

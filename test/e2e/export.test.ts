@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createToken, freePort, run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { isFullRun } from '../support/rounds.ts'
 
 describe('ringpost export', { timeout: 150_000 }, () => {
@@ -50,12 +51,11 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     return pagesByPath
   }
 
-  // `unit/import-export/export/round-trip.test.ts` covers every format in-process.
-  const formats = [
+  // `export-round-trip.test.ts` compares the pages in both formats, and `webhooks.test.ts` exports a running blog.
+  test.runIf(isFullRun).each([
     ['a folder of JSON', 'json', 'copy'],
     ['a zip of Markdown', 'markdown', 'copy.zip'],
-  ] as const
-  test.each(isFullRun ? formats : formats.slice(-1))(
+  ])(
     'exports a running blog as %s that restores to identical pages',
     async (_what, format, name) => {
       // Both servers need the same public URL, because links are built from it.
@@ -104,9 +104,9 @@ describe('ringpost export', { timeout: 150_000 }, () => {
   )
 
   test('restoring a corrupt export imports the readable posts, reports the rest and exits with 1', async () => {
-    await runToEnd(['import', writePosts(12)], env())
+    await runInProcess(['import', writePosts(12)], env())
     const exportPath = join(path(), 'copy')
-    expect((await runToEnd(['export', exportPath], env())).code).toBe(0)
+    expect((await runInProcess(['export', exportPath], env())).code).toBe(0)
     const file = join(exportPath, 'blog.ndjson')
     const lines = readFileSync(file, 'utf8').split('\n')
     writeFileSync(
@@ -117,20 +117,22 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     expect(importResult.code, importResult.output).toBe(1)
     expect(importResult.stdout).toMatch(/^created 11, updated 0, unchanged 0, failed \d+\n$/)
     expect(importResult.output).toContain('an undamaged copy can be imported over it')
-    await runToEnd(['export', join(path(), 'whole')], env())
-    const repaired = await runToEnd(['import', join(path(), 'whole')], other())
+    const whole = join(path(), 'whole.zip')
+    expect((await runInProcess(['export', whole, '--format', 'markdown'], env())).code).toBe(0)
+    expect(readFileSync(whole).includes('post-3/index.md')).toBe(true)
+    const repaired = await runInProcess(['import', whole], other())
     expect(repaired.stdout).toBe('created 1, updated 0, unchanged 11, failed 0\n')
   })
 
   test('exits with 2 for a non-empty target, as import does for a missing source', async () => {
-    await runToEnd(['import', writePosts(3)], env())
+    await runInProcess(['import', writePosts(3)], env())
     const occupied = join(path(), 'taken')
     mkdirSync(occupied)
     writeFileSync(join(occupied, 'mine.txt'), 'mine')
-    const rejected = await runToEnd(['export', occupied], env())
+    const rejected = await runInProcess(['export', occupied], env())
     expect(rejected.code, rejected.output).toBe(2)
     expect(readdirSync(occupied)).toEqual(['mine.txt'])
-    const missing = await runToEnd(['import', join(occupied, 'x.zip')], env())
+    const missing = await runInProcess(['import', join(occupied, 'x.zip')], env())
     expect([missing.code, missing.output]).toEqual([
       2,
       expect.stringContaining('there is no such file or folder'),

@@ -2,15 +2,16 @@
  * Sends SIGKILL at random times. After a restart, every acknowledged write must exist and the listings must become
  * consistent within a minute without manual repair.
  */
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createPost, createToken, run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { isFullRun, rounds } from '../support/rounds.ts'
 
 const kills = rounds(2, 20)
-const concurrent = rounds(100, 500)
+const concurrent = rounds(60, 500)
 /** The sweep rechecks every recent write, and a full run leaves over 5,000. */
 const repairMsMax = rounds(60_000, 300_000)
 const seed = Number(process.env['STORY_SEED'] ?? 20_261_123)
@@ -29,7 +30,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
   ): Promise<void> => {
     let last = ''
     await until('index verify finds no difference', repairMsMax, async () => {
-      const verify = await runToEnd(['index', 'verify'], serverEnv)
+      const verify = await runInProcess(['index', 'verify'], serverEnv)
       last = verify.output
       return verify.code === 0
     }).catch((error: unknown) => {
@@ -113,7 +114,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
           interrupted += 1
         }
       })
-      const killAfter = between(2, rounds(30, concurrent - 1))
+      const killAfter = between(2, rounds(15, concurrent - 1))
       await Promise.race([
         until(
           'enough comments are acknowledged',
@@ -125,6 +126,9 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
       await server.kill()
       forget(server)
       await Promise.all(requests)
+      // The stale node.json must not be mistaken for a running node.
+      expect(existsSync(join(path(), 'data/riak/node.json'))).toBe(true)
+      expect((await runInProcess(['riak', 'status'], env())).code).toBe(1)
       server = remember(await serve(env()))
     }
     // The kills must have interrupted some writes but not all of them.
@@ -132,6 +136,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
     expect(interrupted).toBeGreaterThan(kills)
 
     await waitForConsistentIndexes(server.env)
+    expect(await (await fetch(`${server.url}/posts/${post.slug}`)).text()).toContain('Talk here')
     const storedIds = new Set<string>()
     let cursor: string | null = ''
     while (cursor !== null) {

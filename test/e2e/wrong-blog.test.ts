@@ -10,6 +10,7 @@ import { systemTerminal } from '../../src/common/terminal/terminal.ts'
 import { startRiak } from '../../src/embedded/testing/index.ts'
 import { bucketTypes } from '../../src/testing/bucket-types.ts'
 import { createToken, runToEnd, stage } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
 const { path, env } = stage('wrong-blog')
 
@@ -34,8 +35,12 @@ const commands = listCommands(createProgram(systemTerminal(), '0.0.0')).filter(
   ([name]) => ![...mayCreate, ...useOwnNodes].includes(name),
 )
 
+/** The first command of each group runs as a process, which shows that the bundle can load the group's code. */
+const isFirstOfGroup = (name: string): boolean =>
+  commands.find(([, [group]]) => group === name.split(' ')[0])?.[0] === name
+
 async function expectExit(code: number, command: string, variables = {}): Promise<string> {
-  const result = await runToEnd(command.split(' '), { ...env(), ...variables }, { cwd: path() })
+  const result = await runInProcess(command.split(' '), { ...env(), ...variables }, { cwd: path() })
   expect(result.code, result.output).toBe(code)
   return result.output
 }
@@ -53,7 +58,8 @@ const writePost = (): void => {
 
 test.each(commands)('%s creates nothing in a folder without a blog', async (name, words) => {
   const args = words.includes('NODE') ? words.with(words.indexOf('NODE'), await startNode()) : words
-  const { code, output } = await runToEnd(args, env(), { cwd: path() })
+  const runCommand = isFirstOfGroup(name) ? runToEnd : runInProcess
+  const { code, output } = await runCommand(args, env(), { cwd: path() })
   expect(readdirSync(path())).toEqual([])
   if (opensNoBlog.test(name)) return
   expect(output).toContain(join(path(), 'data'))
@@ -63,7 +69,9 @@ test.each(commands)('%s creates nothing in a folder without a blog', async (name
 test('import --dry-run and a command for a misspelt site create no blog', async () => {
   writePost()
   const variables = { TMPDIR: path(), NODE_DISABLE_COMPILE_CACHE: '1' }
-  const output = await expectExit(0, 'import posts --dry-run', variables)
+  const args = ['import', 'posts', '--dry-run']
+  const { code, output } = await runToEnd(args, { ...env(), ...variables }, { cwd: path() })
+  expect(code, output).toBe(0)
   expect(output).toContain('created 1,')
   expect(output).not.toContain('Created a new blog')
   await expectExit(2, 'token create --name me --site blgo')
@@ -85,7 +93,7 @@ test('a site must be served or have data, except for import', async () => {
     expect(await expectExit(2, `${command} --site blgo`)).toContain(sites)
   expect(await expectExit(1, 'doctor --site blgo')).toContain(sites)
   expect(await expectExit(2, 'export typo.zip', { RINGPOST_SITE: 'blgo' })).toContain(sites)
-}, 120_000)
+})
 
 test('on a cluster, export fails for a site without data, also after other commands', async () => {
   const cluster = { RIAK_NODES: await startNode() }
@@ -96,4 +104,4 @@ test('on a cluster, export fails for a site without data, also after other comma
     expect(await expectExit(2, command, misspelt)).toContain('the site "blgo" has no data')
   expect(await expectExit(2, 'token list --site blgo', cluster)).toContain('available sites: blog')
   await expectExit(0, 'export blog.zip', cluster)
-}, 120_000)
+})
