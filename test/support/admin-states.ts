@@ -118,7 +118,7 @@ async function readSetup(pages: Fixture['pages'], languages: Headers): Promise<v
   const setup: SetupOffer = {
     isOpen: () => true,
     stateOf: () => state,
-    use: () => Promise.resolve('used'),
+    use: (createAccount) => createAccount(),
   }
   const app = openTestApp({ setup })
   const read = async (name: string, response: Response): Promise<void> => {
@@ -340,7 +340,8 @@ async function readRejections(fixture: Fixture): Promise<void> {
   await send('signed out', '/admin/posts/new', signedOut)
   await send('signed out: form', '/admin/account', signedOut)
   await send('signed out: files', '/admin/media', signedOut)
-  app.blog.riak.faults.fail({ call: 'put', type: 'authors' }, unavailable)
-  await send('away: form', '/admin/account', headers)
+  const unreadSession = await fixture.as('bob')
+  app.blog.riak.faults.fail({ call: 'get', type: 'tokens' }, unavailable)
+  await send('away: form', '/admin/account', unreadSession)
   app.blog.riak.faults.clear()
 }
