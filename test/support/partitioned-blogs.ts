@@ -8,6 +8,7 @@ import {
   cheapPasswords,
   type CheapPasswords,
 } from '../../src/testing/simulator/world/cheap-passwords.ts'
+import type { FakeClock } from './fake-clock.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 import { patientClock } from './patient-clock.ts'
@@ -49,6 +50,30 @@ async function openSide(nowMs: () => number): Promise<Side> {
   const clock = { ...patientClock(), nowMs }
   const [store, passwords] = [memoryRiak(), cheapPasswords()]
   return { ...(await blogOn(store, { clock, passwords })), store, passwords }
+}
+
+export interface TimedSide extends Blog {
+  readonly store: MemoryRiakKv
+  readonly clock: FakeClock
+}
+
+/**
+ * A blog with its own store, whose wall time and monotonic time are those of the fake clock. Its timers are real, because a save
+ * can wait for a pause between two listing writes. Each side of a partition needs its own seed.
+ */
+export async function sideOn(clock: FakeClock, seed = 0): Promise<TimedSide> {
+  const store = memoryRiak(clock)
+  const withRealTimers = {
+    ...patientClock(),
+    nowMs: () => clock.nowMs(),
+    monotonicMs: () => clock.monotonicMs(),
+  }
+  return { ...(await blogOn(store, { clock: withRealTimers, seed })), store, clock }
+}
+
+/** Two sides on one fake clock, for a test that replicates between their stores itself. */
+export async function sidesOn(clock: FakeClock): Promise<[TimedSide, TimedSide]> {
+  return [await sideOn(clock, 0), await sideOn(clock, 1)]
 }
 
 export interface OtherSide {

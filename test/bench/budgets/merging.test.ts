@@ -1,8 +1,10 @@
 /** CPU time budgets for comparing and merging large posts. */
 
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
-import { EditorServers } from '../../support/editor-servers.ts'
+import { createOn, openTab, postId } from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn } from '../../support/partitioned-blogs.ts'
 import { addRevision, newPost } from '../../../buckets/posts/bucket.ts'
 import { type PostFields, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
 import { type View, neededBases, view } from '../../../buckets/posts/view.ts'
@@ -105,10 +107,9 @@ test.each<[string, number, (at: number, version: number) => string]>([
 test('repairs 1,500 edits that two editors have both made in a long post', async () => {
   const paragraphs = Array.from({ length: 3_000 }, (_, at) => `Stall ${at} sells fresh bread.`)
   const body = paragraphs.join('\n\n')
-  const servers = new EditorServers()
-  onTestFinished(() => servers.stop())
-  await servers.start(1, { title: 'Market', body })
-  const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+  const a = await sideOn(fakeClock())
+  await createOn([a], { title: 'Market', body })
+  const [ann, ben] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ben')]
   const ends = [...body.matchAll(/\./g)].filter((_, at) => at % 2 === 0).reverse()
   for (const tab of [ann, ben])
     tab.doc.transact(() => ends.forEach(({ index }) => tab.body.insert(index, ' today')))

@@ -1,13 +1,12 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 
 import { keepBoth } from '../../../src/store/blog/conflicts/keep-both.ts'
 import { applyResolutions, offersBoth } from '../../../src/store/blog/conflicts/resolution.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
+import { createOn, openTab, postId, readCopy } from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn } from '../../support/partitioned-blogs.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createPost, savePost } from '../../support/save-post.ts'
-
-const servers = new EditorServers()
-afterEach(() => servers.stop())
 
 const wrap = (text: string): string => `Start here.\n\n${text}\n\nEnd there.`
 const code = (text: string, language = 'js'): string => `\`\`\`${language}\n${text}\n\`\`\``
@@ -116,20 +115,15 @@ describe.for([...offered, ...omitted])('keeping both versions of %s', (each) => 
   })
 
   test('gives the same text after offline typing', async () => {
-    await servers.start(1, { title: 'Tea', body })
-    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+    const a = await sideOn(fakeClock())
+    await createOn([a], { title: 'Tea', body })
+    const [ann, ben] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ben')]
     ann.set('body', hers)
     ben.set('body', his)
     await ann.sync()
     await ben.sync()
-    const { workingCopies } = servers.blog()
-    const {
-      id,
-      text: from,
-      combined: to,
-      canCombine,
-    } = (await workingCopies.read(postId, 'UTC'))!.overlaps[0]!
-    await workingCopies.resolveOverlap(postId, 'ann', id, { from, to })
+    const { id, text: from, combined: to, canCombine } = (await readCopy(a, postId)).overlaps[0]!
+    await a.workingCopies.resolveOverlap(postId, 'ann', id, { from, to })
     await ann.sync()
     expect({ text: ann.body.toJSON(), isOffered: canCombine }).toEqual(expected)
   })

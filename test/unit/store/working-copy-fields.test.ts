@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { PostView } from '../../../src/store/blog/blog.ts'
 import { CopyDocument } from '../../../src/store/working-copies/copy-document.ts'
@@ -6,41 +6,53 @@ import { emptyContent, toBase } from '../../../src/store/working-copies/base.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { getFieldArray } from '../../../src/common/collaboration/document.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  editByApi,
+  openTab,
+  postId,
+  readOffers,
+  readPost,
+  replicatePost,
+  saveTab,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
 
-const servers = new EditorServers()
+let a: TimedSide
+let b: TimedSide
 let post: PostView
 let ann: SyncClient
 let ben: SyncClient
 
 beforeEach(async () => {
-  post = await servers.start(2, {
+  ;[a, b] = await sidesOn(fakeClock())
+  post = await createOn([a, b], {
     title: 'Harvest',
     body: 'Pears.',
     tags: ['farm', 'old'],
     summary: 'First',
     publishedAt: '2031-05-10T09:00:00.000Z',
   })
-  ann = await servers.openTab('ann')
-  ben = await servers.openTab('ben', 1)
+  ann = await openTab(a, postId, 'ann')
+  ben = await openTab(b, postId, 'ben')
 })
-afterEach(() => servers.stop())
 
 async function deliverBensSave(): Promise<void> {
-  await servers.save(ben, 1)
-  await servers.replicate(1, 0)
+  await saveTab(b, postId, ben)
+  await replicatePost(b, a, postId)
 }
 
 describe.each<[string, () => Promise<unknown>]>([
   ['offline during a save', deliverBensSave],
   ['across a partition from a save', () => ann.sync().then(deliverBensSave)],
-  ['concurrently with an unsaved change', () => ben.sync().then(() => servers.replicate(1, 0))],
+  ['concurrently with an unsaved change', () => ben.sync().then(() => replicatePost(b, a, postId))],
   [
     'in a tab that crashed before a save',
     async () => {
       const backup = ann.backup()
       await deliverBensSave()
-      ann = await servers.openTab('ann')
+      ann = await openTab(a, postId, 'ann')
       ann.recover(backup)
     },
   ],
@@ -62,9 +74,9 @@ describe.each<[string, () => Promise<unknown>]>([
     // If Ben's value is saved, only Ann has unsaved input to be told about.
     const [told, other, value] =
       merged === anns && when.includes('unsaved') ? ['ben', 'ann', bens] : ['ann', 'ben', anns]
-    const snapshots = await servers.readOffers(told)
+    const snapshots = await readOffers(a, postId, told)
     expect(snapshots.map((each) => each?.[name])).toEqual(overlaps > 0 ? [value] : [])
-    expect(await servers.readOffers(other)).toEqual([])
+    expect(await readOffers(a, postId, other)).toEqual([])
   })
 })
 
@@ -73,8 +85,8 @@ describe('a form without its document, from before a save,', () => {
     ben.set(name, bens)
     await deliverBensSave()
     const edit = { changes: { [name]: anns, zone: 'UTC' }, basedOn: [post.revision], writers }
-    await servers.blog().workingCopies.merge(postId, 'ann', edit)
-    return (await servers.openTab('ann')).fields()[name]
+    await a.workingCopies.merge(postId, 'ann', edit)
+    return (await openTab(a, postId, 'ann')).fields()[name]
   }
 
   test.each([
@@ -86,7 +98,7 @@ describe('a form without its document, from before a save,', () => {
     ['at', '2031-05-11T09:00', '2031-06-01T09:00', '2031-06-01T09:00', 1],
   ])('merges %s %j and %j into %j', async (name, anns, bens, merged, overlaps) => {
     expect(await submit(name, anns, bens)).toBe(merged)
-    const snapshots = await servers.readOffers('ann')
+    const snapshots = await readOffers(a, postId, 'ann')
     expect(snapshots.map((snapshot) => snapshot?.[name])).toEqual(Array(overlaps).fill(anns))
   })
 
@@ -97,7 +109,7 @@ describe('a form without its document, from before a save,', () => {
     'that is restored as a snapshot merges %s %j and %j into %j',
     async (name, anns, bens, merged) => {
       expect(await submit(name, anns, bens, ['ann'])).toBe(merged)
-      expect(await servers.readOffers('ann')).toEqual([])
+      expect(await readOffers(a, postId, 'ann')).toEqual([])
     },
   )
 })
@@ -106,9 +118,9 @@ test('the snapshot of a value that lost has the merged values of other fields', 
   ann.set('summary', 'By Ann')
   ann.set('tags', 'farm, old, ann')
   await ann.sync()
-  await servers.editByApi(post, { summary: 'By the API', tags: ['api', 'farm', 'old'] })
+  await editByApi(a, post, { summary: 'By the API', tags: ['api', 'farm', 'old'] })
   await ann.sync()
-  expect(await servers.readOffers('ann')).toMatchObject([
+  expect(await readOffers(a, postId, 'ann')).toMatchObject([
     { summary: 'By Ann', tags: 'ann, api, farm, old' },
   ])
 })
@@ -116,19 +128,19 @@ test('the snapshot of a value that lost has the merged values of other fields', 
 test('an unsaved postponement wins over an earlier date from the API', async () => {
   ann.set('at', '2031-06-01T09:00')
   await ann.sync()
-  await servers.editByApi(post, { publishedAt: '2031-05-01T09:00:00.000Z' })
+  await editByApi(a, post, { publishedAt: '2031-05-01T09:00:00.000Z' })
   await ann.sync()
   expect(ann.fields()['at']).toBe('2031-06-01T09:00')
-  expect(await servers.readOffers('ann')).toHaveLength(1)
+  expect(await readOffers(a, postId, 'ann')).toHaveLength(1)
 })
 
 test('an editor that has seen a postponement can reverse it, in the time zone of the site', async () => {
-  await servers.editByApi(post, { publishedAt: '2031-06-01T09:00:00.000Z' })
-  const tab = await servers.openTab('ann', 0, 'Asia/Tokyo')
+  await editByApi(a, post, { publishedAt: '2031-06-01T09:00:00.000Z' })
+  const tab = await openTab(a, postId, 'ann', { zone: 'Asia/Tokyo' })
   tab.set('at', '2031-05-01T09:00')
   await tab.sync()
   expect(tab.fields()).toMatchObject({ at: '2031-05-01T09:00', zone: 'Asia/Tokyo' })
-  expect(await servers.readOffers('ann')).toEqual([])
+  expect(await readOffers(a, postId, 'ann')).toEqual([])
 })
 
 test.each([
@@ -137,19 +149,19 @@ test.each([
   ['slug', 'Ripe P', 'ears'],
 ])('typing in the %s field during its own save is no overlap', async (name, saved, more) => {
   ann.set(name, saved)
-  await servers.save(ann)
+  await saveTab(a, postId, ann)
   for (const key of more) ann.set(name, ann.fields()[name]! + key)
   await ann.sync()
-  await servers.editByApi(await servers.readPost(), { pinned: true })
+  await editByApi(a, await readPost(a, postId), { pinned: true })
   await ann.sync()
   expect(ann.fields()[name]).toBe(saved + more)
-  expect(await servers.readOffers('ann')).toEqual([])
+  expect(await readOffers(a, postId, 'ann')).toEqual([])
 })
 
 test('a field without a base, from an editor of an earlier release, merges with an outside edit', async () => {
   getFieldArray(ann.doc).push([['tags', 'ann, farm, old']])
   await ann.sync()
-  await servers.editByApi(post, { tags: ['api', 'farm'] })
+  await editByApi(a, post, { tags: ['api', 'farm'] })
   await ann.sync()
   expect(ann.fields()['tags']).toBe('ann, api, farm')
 })
@@ -157,10 +169,10 @@ test('a field without a base, from an editor of an earlier release, merges with 
 test('a title from the API replaces a conflicting unsaved title, and reports the overlap', async () => {
   ann.set('title', 'Harvest notes')
   await ann.sync()
-  await servers.editByApi(post, { title: 'Harvest report' })
+  await editByApi(a, post, { title: 'Harvest report' })
   await ann.sync()
   expect(ann.fields()['title']).toBe('Harvest report')
-  expect(await servers.readOffers('ann')).toMatchObject([{ title: 'Harvest notes' }])
+  expect(await readOffers(a, postId, 'ann')).toMatchObject([{ title: 'Harvest notes' }])
 })
 
 test('a title from the API is not joined to the first title typed into a draft', () => {
@@ -185,7 +197,7 @@ describe('field limits', () => {
     getFieldArray(ann.doc).push(createFields(600, 'other'))
     await expect(ann.sync()).rejects.toThrow('more than 1000')
     const edit = { changes: Object.fromEntries(createFields(20_000)), basedOn: [] }
-    await expect(servers.blog().workingCopies.merge(postId, 'ann', edit)).rejects.toThrow('1000')
+    await expect(a.workingCopies.merge(postId, 'ann', edit)).rejects.toThrow('1000')
   })
 
   test.each([
@@ -198,12 +210,12 @@ describe('field limits', () => {
     expect(ann.backup()).toHaveLength(1)
     ann.set(name, 'short')
     await ann.sync()
-    const tab = await servers.openTab('ben')
+    const tab = await openTab(a, postId, 'ben')
     expect(tab.capture()).toMatchObject({ body: 'Typed. Pears.', [name]: 'short' })
   })
 
   test('do not block a tab whose oversized field was discarded', async () => {
-    await servers.blog().workingCopies.discard(postId, ann.capture().copy)
+    await a.workingCopies.discard(postId, ann.capture().copy)
     ann.set('summary', 'x'.repeat(20_001))
     await ann.sync()
     expect(ann.isPending).toBe(false)

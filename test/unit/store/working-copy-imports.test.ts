@@ -1,11 +1,29 @@
-import { afterEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  editByApi,
+  openTab,
+  postId,
+  readCopy,
+  readOffers,
+  readPost,
+  replicatePost,
+  requestMs,
+  saveTab,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn, sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
 import { rounds } from '../../support/rounds.ts'
 
-const servers = new EditorServers()
-afterEach(() => servers.stop())
+let blogs: TimedSide[]
+let a: TimedSide
+let b: TimedSide
+beforeEach(async () => {
+  // The time is part of each revision's id, on which the variants and seeds below depend.
+  blogs = [a, b] = await sidesOn(fakeClock(Date.UTC(2030, 0)))
+})
 
 const wrap = (...lines: string[]): string => ['Start.', ...lines, 'End.'].join('\n\n')
 const [owls, rain] = ['The owls hunt in the barn', 'Rain fills the well']
@@ -28,31 +46,31 @@ test.each([
 ])(
   'when %s replaces a conflict that hid %j, edited to %j, with %j, the copy has %j',
   async (how, first, typed, last, lines) => {
-    const post = await servers.start(1, { title: 'Farm', body: wrap() })
-    const tab = await servers.openTab('ann')
-    const hidden = await servers.editByApi(post, { body: wrap(first) })
+    const post = await createOn([a], { title: 'Farm', body: wrap() })
+    const tab = await openTab(a, postId, 'ann')
+    const hidden = await editByApi(a, post, { body: wrap(first) })
     await tab.sync()
     tab.set('body', wrap(typed))
     await tab.sync()
-    const merged = await servers.editByApi(post, { body: wrap(rain) })
+    const merged = await editByApi(a, post, { body: wrap(rain) })
     await tab.sync()
-    await servers.editByApi(how === 'a resolution' ? merged : hidden, { body: wrap(last) })
+    await editByApi(a, how === 'a resolution' ? merged : hidden, { body: wrap(last) })
     await tab.sync()
     expect(tab.body.toJSON()).toBe(wrap(...lines))
   },
 )
 
 test('a save from the editor that shows hidden text again restores it in the working copy', async () => {
-  const post = await servers.start(1, { title: 'Farm', body: wrap() })
-  const tab = await servers.openTab('ann')
-  await servers.editByApi(post, { body: wrap(owls) })
+  const post = await createOn([a], { title: 'Farm', body: wrap() })
+  const tab = await openTab(a, postId, 'ann')
+  await editByApi(a, post, { body: wrap(owls) })
   await tab.sync()
-  await servers.editByApi(post, { body: wrap(rain) })
-  await servers.openTab('ben')
+  await editByApi(a, post, { body: wrap(rain) })
+  await openTab(a, postId, 'ben')
   tab.set('body', wrap(`${owls} tonight`))
-  await servers.save(tab)
+  await saveTab(a, postId, tab)
   await tab.sync()
-  expect((await servers.readPost()).body).toBe(wrap(`${owls} tonight`))
+  expect((await readPost(a, postId)).body).toBe(wrap(`${owls} tonight`))
   expect(tab.body.toJSON()).toBe(wrap(`${owls} tonight`))
 })
 
@@ -60,19 +78,19 @@ test.each([0, 1, 2, 3, 4, 5])(
   'text that one side of a partition hid returns, but not what an author deleted (variant %i)',
   async (variant) => {
     // The title varies the step ids, which decide whose merge wins.
-    const post = await servers.start(2, { title: `Farm ${variant}`, body: wrap() })
-    const ann = await servers.openTab('ann')
-    const first = await servers.editByApi(post, { body: wrap(owls) })
+    const post = await createOn([a, b], { title: `Farm ${variant}`, body: wrap() })
+    const ann = await openTab(a, postId, 'ann')
+    const first = await editByApi(a, post, { body: wrap(owls) })
     await ann.sync()
     ann.body.delete(0, 'Start.\n\n'.length)
     await ann.sync()
-    await servers.replicate(0, 1)
-    const ben = await servers.openTab('ben', 1)
-    await servers.editByApi(post, { body: wrap(rain) }, 1)
-    await servers.editByApi(first, { body: wrap(`${owls} tonight`) })
+    await replicatePost(a, b, postId)
+    const ben = await openTab(b, postId, 'ben')
+    await editByApi(b, post, { body: wrap(rain) })
+    await editByApi(a, first, { body: wrap(`${owls} tonight`) })
     await ben.sync()
     await ann.sync()
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     await ann.sync()
     expect(ann.body.toJSON()).toBe(`${owls} tonight\n\nEnd.`)
   },
@@ -82,16 +100,16 @@ test.each([0, 1, 2, 3])(
   '40 kB that one side of a partition hid return (variant %i)',
   async (variant) => {
     const long = Array.from({ length: 400 }, (_, at) => `- ${at} ${'owl'.repeat(33)}`).join('\n')
-    const post = await servers.start(2, { title: `Farm ${variant}`, body: wrap() })
-    const ann = await servers.openTab('ann')
-    const first = await servers.editByApi(post, { body: wrap(long) })
+    const post = await createOn([a, b], { title: `Farm ${variant}`, body: wrap() })
+    const ann = await openTab(a, postId, 'ann')
+    const first = await editByApi(a, post, { body: wrap(long) })
     await ann.sync()
-    await servers.replicate(0, 1)
-    await servers.editByApi(post, { body: wrap(rain) }, 1)
-    await servers.openTab('ben', 1)
-    await servers.editByApi(first, { body: wrap(long, owls) })
+    await replicatePost(a, b, postId)
+    await editByApi(b, post, { body: wrap(rain) })
+    await openTab(b, postId, 'ben')
+    await editByApi(a, first, { body: wrap(long, owls) })
     await ann.sync()
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     await ann.sync()
     expect(ann.body.toJSON()).toBe(wrap(long, owls))
   },
@@ -104,21 +122,21 @@ test.each(
 )(
   'a retried save is imported once, with %j removed by %s on server %i',
   async (text, by, server) => {
-    const post = await servers.start(2, { title: 'Farm', status: 'draft', body: wrap() })
-    const tabs = [await servers.openTab('ann'), await servers.openTab('ann', 1)]
+    const post = await createOn([a, b], { title: 'Farm', status: 'draft', body: wrap() })
+    const tabs = [await openTab(a, postId, 'ann'), await openTab(b, postId, 'ann')]
     const attempts = []
     for (const [at, tab] of tabs.entries()) {
-      attempts.push(await servers.editByApi(post, { body: wrap(owls), status: 'published' }, at))
+      attempts.push(await editByApi(blogs[at]!, post, { body: wrap(owls), status: 'published' }))
       await tab.sync()
     }
     expect(attempts[0]!.revision).not.toBe(attempts[1]!.revision)
     const [tab, body] = [tabs[server]!, wrap(owls).replace(by === 'nobody' ? '' : text, '')]
-    if (by === 'the API') await servers.editByApi(attempts[server]!, { body }, server)
+    if (by === 'the API') await editByApi(blogs[server]!, attempts[server]!, { body })
     else tab.set('body', body)
-    if (by === 'an editor save') await servers.save(tab, server)
+    if (by === 'an editor save') await saveTab(blogs[server]!, postId, tab)
     await tab.sync()
     for (const at of [0, 1]) {
-      await servers.replicate(1 - at, at)
+      await replicatePost(blogs[1 - at]!, blogs[at]!, postId)
       await tabs[at]!.sync()
       expect(tabs[at]!.body.toJSON()).toBe(body)
     }
@@ -128,39 +146,39 @@ test.each(
 test.each([0, 1, 2, 3])(
   'text that an outside edit deleted and the next one restored is in the working copy (variant %i)',
   async (variant) => {
-    const post = await servers.start(2, { title: `Farm ${variant}`, body: wrap(owls) })
-    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben', 1)]
-    const deleted = await servers.editByApi(post, { body: wrap() })
+    const post = await createOn([a, b], { title: `Farm ${variant}`, body: wrap(owls) })
+    const [ann, ben] = [await openTab(a, postId, 'ann'), await openTab(b, postId, 'ben')]
+    const deleted = await editByApi(a, post, { body: wrap() })
     await ann.sync()
-    await servers.editByApi(deleted, { body: wrap(owls) })
+    await editByApi(a, deleted, { body: wrap(owls) })
     await ann.sync()
-    await servers.editByApi(post, { body: `${wrap(owls)} ${rain}` }, 1)
+    await editByApi(b, post, { body: `${wrap(owls)} ${rain}` })
     await ben.sync()
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     await ann.sync()
     expect(ann.body.toJSON()).toBe(`${wrap(owls)} ${rain}`)
   },
 )
 
 test('the late edits of many tabs are all offered after a discard', async () => {
-  await servers.start(1, { title: 'Farm', body: wrap() })
+  await createOn([a], { title: 'Farm', body: wrap() })
   const tabs = []
-  for (let at = 0; at < 14; at++) tabs.push(await servers.openTab('ann'))
-  await servers.blog().workingCopies.discard(postId, tabs[0]!.capture().copy)
+  for (let at = 0; at < 14; at++) tabs.push(await openTab(a, postId, 'ann'))
+  await a.workingCopies.discard(postId, tabs[0]!.capture().copy)
   const bodies = tabs.map((_, at) => wrap(`Tab ${at}`))
   for (const [at, tab] of tabs.entries()) {
     tab.set('body', bodies[at]!)
     await tab.sync()
   }
-  const offered = await servers.readOffers('ann', 0, 'superseded')
+  const offered = await readOffers(a, postId, 'ann', 'superseded')
   expect(offered.map((changes) => changes?.['body'])).toEqual(bodies.toReversed())
 })
 
 test('offline typing on both sides of a word stays around the word that replaces it', async () => {
-  const post = await servers.start(1, { title: 'Farm', body: 'See owls here' })
-  const tab = await servers.openTab('ann')
-  await servers.editByApi(post, { body: 'See bats here' })
-  await servers.openTab('ben')
+  const post = await createOn([a], { title: 'Farm', body: 'See owls here' })
+  const tab = await openTab(a, postId, 'ann')
+  await editByApi(a, post, { body: 'See bats here' })
+  await openTab(a, postId, 'ben')
   tab.body.insert(8, ' hunt')
   tab.body.insert(4, 'the ')
   await tab.sync()
@@ -168,16 +186,16 @@ test('offline typing on both sides of a word stays around the word that replaces
 })
 
 test('a tab that keeps typing through a discard is offered only its latest text', async () => {
-  await servers.start(1, { title: 'Farm', body: '' })
-  const tab = await servers.openTab('ann')
+  await createOn([a], { title: 'Farm', body: '' })
+  const tab = await openTab(a, postId, 'ann')
   const { copy } = tab.capture()
   tab.set('body', 'The owls')
   await tab.sync()
-  await servers.blog().workingCopies.discard(postId, copy)
+  await a.workingCopies.discard(postId, copy)
   tab.set('body', owls)
   await tab.sync()
-  expect(await servers.readOffers('ann', 0, 'discard')).toEqual([])
-  expect(await servers.readOffers('ann', 0, 'superseded')).toMatchObject([{ body: owls }])
+  expect(await readOffers(a, postId, 'ann', 'discard')).toEqual([])
+  expect(await readOffers(a, postId, 'ann', 'superseded')).toMatchObject([{ body: owls }])
 })
 
 const seeds = Array.from({ length: rounds(14, 450) }, (_, seed) => seed)
@@ -190,7 +208,8 @@ test.each([...new Set([...seeds, ...displacingSeeds])])(
     const random = seededRandom(seed)
     const pick = <T>(items: readonly T[]): T => items[random.uint32() % items.length]!
     const all = [0, 1, 2].slice(0, 1 + (seed % 3))
-    const first = await servers.start(all.length, {
+    if (all.length > 2) blogs.push(await sideOn(a.clock, 2))
+    const first = await createOn(blogs.slice(0, all.length), {
       title: 'Farm',
       status: 'draft',
       body: wrap('The first line of the post has:'),
@@ -198,7 +217,7 @@ test.each([...new Set([...seeds, ...displacingSeeds])])(
     // Each API client continues from its own last save, so the post alternates between their versions.
     const clients = [0, 1].map(() => ({ ifMatch: [first.revision], body: first.body, server: 0 }))
     const tabs = []
-    for (const server of all) tabs.push(await servers.openTab('ann', server))
+    for (const server of all) tabs.push(await openTab(blogs[server]!, postId, 'ann'))
     const unsaved = new Set<string>()
     const findWords = (text: string): readonly string[] => text.match(/(api|typed)\d+/g) ?? []
     const pickPosition = (text: string): number => {
@@ -219,20 +238,25 @@ test.each([...new Set([...seeds, ...displacingSeeds])])(
         unsaved.add(`typed${step}`)
       } else if (action === 'save') {
         for (const word of findWords(tab.body.toJSON())) unsaved.delete(word)
-        await servers.save(tab, server)
-      } else if (action === 'replicate') await servers.replicate(pick(all), server)
+        await saveTab(blogs[server]!, postId, tab)
+      } else if (action === 'replicate')
+        await replicatePost(blogs[pick(all)]!, blogs[server]!, postId)
       else {
         const client = pick(clients)
         const at = pickPosition(client.body)
         const body = `${client.body.slice(0, at)}${separator}api${step}${client.body.slice(at)}`
         const options = { ifMatch: client.ifMatch, mode: 'change', by: 'api' } as const
         const targets = action === 'retry' ? [pick(all), server] : [server]
-        for (const target of targets) await servers.replicate(client.server, target)
+        for (const target of targets)
+          await replicatePost(blogs[client.server]!, blogs[target]!, postId)
         for (const target of targets) {
+          a.clock.advance(requestMs)
           // Each server dates the publication itself, so a retry can be a different revision.
-          const saved = await servers
-            .blog(target)
-            .posts.save(postId, { body, status: 'published' }, options)
+          const saved = await blogs[target]!.posts.save(
+            postId,
+            { body, status: 'published' },
+            options,
+          )
           Object.assign(client, { ifMatch: saved!.own, body, server })
           await tabs[target]!.sync()
         }
@@ -240,19 +264,19 @@ test.each([...new Set([...seeds, ...displacingSeeds])])(
       await tab.sync()
     }
     for (const server of [...all, ...all]) {
-      for (const from of all) await servers.replicate(from, server)
+      for (const from of all) await replicatePost(blogs[from]!, blogs[server]!, postId)
       await tabs[server]!.sync()
     }
 
-    const [post, body] = [await servers.readPost(), tabs[0]!.body.toJSON()]
+    const [post, body] = [await readPost(a, postId), tabs[0]!.body.toJSON()]
     const words = findWords(body)
     // Late typing can end up joined to a word. An outside edit of that line is then a reported overlap, which keeps both versions.
     const isJoined = all.length > 1 && /typed\d+api/.test(body)
     if (isJoined && new Set(words).size < words.length)
-      expect(await servers.readOffers('ann')).not.toEqual([])
+      expect(await readOffers(a, postId, 'ann')).not.toEqual([])
     else expect(words).toEqual([...new Set(words)])
-    const offered = await servers.readOffers('ann', 0, 'superseded')
-    const { overlaps } = (await servers.blog().workingCopies.read(postId, 'UTC'))!
+    const offered = await readOffers(a, postId, 'ann', 'superseded')
+    const { overlaps } = await readCopy(a, postId)
     const versions = overlaps.flatMap((overlap) => overlap.versions)
     const recoverable = [...words, ...findWords(JSON.stringify([offered, versions]))]
     expect(

@@ -1,18 +1,33 @@
 /** Text that one author moves or retypes while another edits it. */
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import type { PostView } from '../../../src/store/blog/blog.ts'
 import { applyPatches } from '../../../src/store/working-copies/yjs-items.ts'
 import { DeduplicatingUndoManager } from '../../../src/web/browser/working-copy/undo.ts'
-import { EditorServers } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  editByApi,
+  openTab,
+  postId,
+  readCopy,
+  readPost,
+  replicatePost,
+  saveTab,
+  sendSync,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
 import { isFullRun, rounds } from '../../support/rounds.ts'
 
-const servers = new EditorServers()
-beforeAll(() => servers.start(2, { title: 'Unused' }).then(() => undefined))
-afterAll(() => servers.stop())
+let blogs: TimedSide[]
+let a: TimedSide
+let b: TimedSide
+beforeEach(async () => {
+  blogs = [a, b] = await sidesOn(fakeClock())
+})
 
 const line = 'Call Jo on 555 0100 for tickets.'
 const [opening, parking, dogs, coat] = [
@@ -26,15 +41,13 @@ const original = write(opening, line, parking, dogs, coat)
 const moved = (text: string): string => write(opening, parking, dogs, coat, text)
 
 let post: PostView
-const readCopy = async (server = 0) =>
-  (await servers.blog(server).workingCopies.read(post.id, 'UTC'))!
 
 /** The body, or the body that each version of its only overlap would give. */
 async function readOutcomes(): Promise<string[]> {
   const {
     values: { body },
     overlaps: [overlap, ...others],
-  } = await readCopy()
+  } = await readCopy(a, postId)
   expect(others).toEqual([])
   if (overlap === undefined) return [body]
   const [from, to] = overlap.range
@@ -62,12 +75,13 @@ async function sync(...tabs: SyncClient[]): Promise<void> {
 }
 
 async function openTabs({ body = original, server = 0, isLive = false, title = 'Fair' } = {}) {
-  servers.stepMs = 2_000
-  post = await servers.switchToNewPost({ title, body })
-  if (server > 0) await servers.replicate(0, server)
-  const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben', server)]
+  post = await createOn(blogs.slice(0, server + 1), { title, body })
+  const options = isLive ? { stepMs: 200 } : {}
+  const [ann, ben] = [
+    await openTab(a, postId, 'ann', options),
+    await openTab(blogs[server]!, postId, 'ben', options),
+  ]
   if (isLive) {
-    servers.stepMs = 200
     for (const tab of [ann, ben]) {
       tab.set('title', `${tab.fields()['title']}!`)
       await sync(tab, tab === ann ? ben : ann)
@@ -142,7 +156,7 @@ describe.each([
     const [ann, ben] = await openTabs({ isLive })
     for (const tab of [ann, ben]) cut(tab)
     await sync(ann, ben)
-    expect((await readCopy()).overlaps).toEqual([])
+    expect((await readCopy(a, postId)).overlaps).toEqual([])
     paste(ben)
     await ben.sync()
     expect(await readOutcomes()).toEqual([write(opening, parking, dogs, coat), moved(line)])
@@ -179,7 +193,7 @@ describe.each([
     await sync(ann, ben)
     type(ben, '', ' 555 0100.', 'Phone')
     await ben.sync()
-    const { values, overlaps } = await readCopy()
+    const { values, overlaps } = await readCopy(a, postId)
     expect(values.body).toBe(original.replace(line, 'Phone 555 0100.'))
     // Offline, the replacement itself has overlapped the deletion.
     expect(overlaps).toHaveLength(isLive ? 0 : 1)
@@ -192,7 +206,7 @@ describe.each([
     await sync(ann, ben)
     paste(ben)
     await ben.sync()
-    expect((await readCopy()).overlaps).not.toEqual([])
+    expect((await readCopy(a, postId)).overlaps).not.toEqual([])
   })
 
   test.each(['the same', 'a later'])(
@@ -242,7 +256,7 @@ test('live typists who delete the same words and type on get no overlap', async 
   type(ann, '', ' So', coat)
   type(ben, '', ' Do', coat)
   await sync(ann, ben)
-  expect((await readCopy()).overlaps).toEqual([])
+  expect((await readCopy(a, postId)).overlaps).toEqual([])
 })
 
 test('live typists who replace the same character while a response is on its way get no overlap', async () => {
@@ -251,17 +265,16 @@ test('live typists who replace the same character while a response is on its way
   await ann.sync()
   await editInFlight(ben, () => type(ben, '.', ' or', 'coat'))
   await ben.sync()
-  expect((await readCopy()).overlaps).toEqual([])
+  expect((await readCopy(a, postId)).overlaps).toEqual([])
 })
 
 test('a deletion that was sent to two servers applies to a paragraph that is moved offline', async () => {
   const [ann, ben] = await openTabs()
-  await servers.replicate(0, 1)
+  await replicatePost(a, b, postId)
   type(ann, ' on 555 0100', '')
-  const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
-  await servers.blog(1).workingCopies.sync(post.id, ann.closingRequest(), editor)
+  await sendSync(b, postId, 'ann', ann.closingRequest())
   await ann.sync()
-  await servers.replicate(1, 0)
+  await replicatePost(b, a, postId)
   move(ben)
   await sync(ann, ben)
   expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
@@ -272,7 +285,7 @@ test('a deletion in a recovered backup applies to the moved paragraph', async ()
   type(closed, ' on 555 0100', '')
   move(ben)
   await ben.sync()
-  const ann = await servers.openTab('ann')
+  const ann = await openTab(a, postId, 'ann')
   ann.recover(closed.backup())
   await ann.sync()
   expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
@@ -280,7 +293,7 @@ test('a deletion in a recovered backup applies to the moved paragraph', async ()
 
 test('an offline deletion applies to a paragraph that an outside edit has moved', async () => {
   const [ann, ben] = await openTabs()
-  await servers.editByApi(post, { body: moved(line) })
+  await editByApi(a, post, { body: moved(line) })
   type(ann, ' on 555 0100', '')
   await sync(ben, ann)
   expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
@@ -288,7 +301,7 @@ test('an offline deletion applies to a paragraph that an outside edit has moved'
 
 test('a deletion by an outside edit applies to a later paste', async () => {
   const [ann, ben] = await openTabs()
-  await servers.editByApi(post, { body: original.replace(' on 555 0100', '') })
+  await editByApi(a, post, { body: original.replace(' on 555 0100', '') })
   cut(ben)
   await sync(ann, ben)
   paste(ben)
@@ -299,7 +312,7 @@ test('a deletion by an outside edit applies to a later paste', async () => {
 test('a paragraph that an author and an outside edit move differently is one overlap', async () => {
   const [ann] = await openTabs()
   move(ann, dogs)
-  await servers.editByApi(post, { body: moved(line) })
+  await editByApi(a, post, { body: moved(line) })
   await ann.sync()
   expect(await readOutcomes()).toEqual([moved(line), write(opening, parking, dogs, line, coat)])
 })
@@ -311,7 +324,7 @@ test('an overlap shows neither paragraph if each author deleted the one that the
   type(ben, 'tickets', 'seats')
   cut(ben, parking)
   await sync(ann, ben)
-  expect((await readCopy()).overlaps).toMatchObject([{ shown: dogs }])
+  expect((await readCopy(a, postId)).overlaps).toMatchObject([{ shown: dogs }])
 })
 
 test('an overlap moves with its paragraph', async () => {
@@ -344,16 +357,15 @@ test('an author who types on without the response keeps one version', async () =
   type(ann, '1', '2')
   type(ben, '0', '3', '01')
   await ann.sync()
-  const editor = { account: 'ben', zone: 'UTC', authorize: () => undefined }
   const request = { ...ben.closingRequest(), ...ben.backup()[0], since: '' }
-  await servers.blog().workingCopies.sync(post.id, request, editor)
+  await sendSync(a, postId, 'ben', request)
   type(ben, '0', '4', '013')
-  servers.wait(11_000)
+  a.clock.advance(11_000)
   await ben.sync()
   expect(await readOutcomes()).toEqual(
     ['0134', '0200'].map((each) => original.replace('0100', each)),
   )
-  expect((await readCopy()).overlaps[0]?.base).toBe(line)
+  expect((await readCopy(a, postId)).overlaps[0]?.base).toBe(line)
 })
 
 test('a disagreement that two servers find at different times has one version per author', async () => {
@@ -361,12 +373,12 @@ test('a disagreement that two servers find at different times has one version pe
   type(ann, '1', '2')
   type(ben, '0', '3', '01')
   await sync(ann, ben)
-  await servers.replicate(1, 0)
+  await replicatePost(b, a, postId)
   type(ben, '0', '4', '013')
   await ben.sync()
-  await servers.replicate(0, 1)
+  await replicatePost(a, b, postId)
   await sync(ann, ben)
-  await servers.replicate(1, 0)
+  await replicatePost(b, a, postId)
   expect(await readOutcomes()).toEqual(
     ['0134', '0200'].map((each) => original.replace('0100', each)),
   )
@@ -383,7 +395,7 @@ test.each([
   ],
 ])('no version has joined text after a third author %s', async (_, edit) => {
   const [ann, ben] = await openTabs()
-  const cy = await servers.openTab('cy')
+  const cy = await openTab(a, postId, 'cy')
   type(ann, '1', '2')
   type(ben, '0', '3', '01')
   await sync(ann, ben)
@@ -406,8 +418,8 @@ test('a resolution clears the undo history', async () => {
   type(ben, '0', '3', '01')
   await sync(ann, ben, ann)
   expect(undoManager.canUndo()).toBe(true)
-  const { id } = (await readCopy()).overlaps[0]!
-  await servers.blog().workingCopies.resolveOverlap(post.id, 'ben', id, undefined)
+  const { id } = (await readCopy(a, postId)).overlaps[0]!
+  await a.workingCopies.resolveOverlap(postId, 'ben', id, undefined)
   await ann.sync()
   expect(undoManager.canUndo()).toBe(false)
 })
@@ -434,13 +446,12 @@ test('an author does not conflict with herself after a restore that only deletes
   const [ann] = await openTabs()
   type(ann, '', 'big ', 'The ')
   await ann.sync()
-  await servers.blog().workingCopies.restore(post.id, 'ann', { title: 'Fair', body: original })
+  await a.workingCopies.restore(postId, 'ann', { title: 'Fair', body: original })
   await ann.sync()
-  servers.wait(60_000)
+  a.clock.advance(60_000)
   type(ann, 'coat', 'hat')
   // The response to this request is lost.
-  const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
-  await servers.blog().workingCopies.sync(post.id, ann.closingRequest(), editor)
+  await sendSync(a, postId, 'ann', ann.closingRequest())
   type(ann, 'fair', 'show')
   await ann.sync()
   expect(await readOutcomes()).toEqual([original.replace('coat', 'hat').replace('fair', 'show')])
@@ -478,7 +489,7 @@ describe('renumbered headings', () => {
         wordPatches(body, body.replace(heading(2), heading(2).replace(from, to))),
       )
       await sync(ann, ben)
-      expect((await readCopy()).overlaps).toHaveLength(1)
+      expect((await readCopy(a, postId)).overlaps).toHaveLength(1)
     },
   )
 
@@ -489,7 +500,7 @@ describe('renumbered headings', () => {
       type(tabs[at]!, heading(3), write(heading(3), line, heading(4)))
       type(tabs[1 - at]!, '', ' (half price)', heading(3))
       await sync(...tabs)
-      expect((await readCopy()).overlaps).toHaveLength(1)
+      expect((await readCopy(a, postId)).overlaps).toHaveLength(1)
     },
   )
 
@@ -504,7 +515,7 @@ describe('renumbered headings', () => {
       paste(tabs[at]!, write('## Day 2', coat), parking)
       type(tabs[1 - at]!, '', ' (half price)', 'Day 3')
       await sync(...tabs)
-      expect((await readCopy()).overlaps).toHaveLength(1)
+      expect((await readCopy(a, postId)).overlaps).toHaveLength(1)
     },
   )
 })
@@ -529,7 +540,7 @@ describe('renumbered lines that are otherwise equal', () => {
     type(ann, '3', '2')
     type(ben, '', 'Free: ', ride(1))
     await sync(ann, ben)
-    expect((await readCopy()).overlaps).toHaveLength(1)
+    expect((await readCopy(a, postId)).overlaps).toHaveLength(1)
   })
 })
 
@@ -540,23 +551,23 @@ describe('a repair', () => {
       const steps = (...ends: string[]): string =>
         write(...ends.map((end, at) => `Step ${at + 1}.${end}`))
       const [ann, ben] = await openTabs({ body: steps('', '', ' Stir', '', ' Serve') })
-      const { workingCopies } = servers.blog()
+      const { workingCopies } = a
       // Like the diff of a restore, Ben's edit turns the characters of one step into another.
       type(ben, 'Step 3. Stir\n\n', '')
       type(ben, '4.', '3. Stir\n\nStep 4. Bake')
       type(ann, '', ' Rest', 'Step 4.')
       await sync(ben, ann)
-      const { values, version, overlaps } = await readCopy()
+      const { values, version, overlaps } = await readCopy(a, postId)
       expect(values.body).not.toContain('Rest')
       expect(await readOutcomes()).toEqual(
         [' Bake', ' Rest'].map((end) => steps('', '', ' Stir', end, ' Serve')),
       )
 
       const { id, text } = overlaps[0]!
-      if (how === 'discarded') await workingCopies.discard(post.id, version)
-      else await workingCopies.resolveOverlap(post.id, 'ben', id, { from: text, to: text })
-      const [newest] = (await readCopy()).snapshots
-      const snapshot = await workingCopies.readSnapshot(post.id, newest!.id)
+      if (how === 'discarded') await workingCopies.discard(postId, version)
+      else await workingCopies.resolveOverlap(postId, 'ben', id, { from: text, to: text })
+      const [newest] = (await readCopy(a, postId)).snapshots
+      const snapshot = await workingCopies.readSnapshot(postId, newest!.id)
       expect(snapshot?.changes['body']).toContain('Step 4. Rest')
     },
   )
@@ -575,18 +586,16 @@ describe('a repair', () => {
     const [ann, ben] = await openTabs()
     type(ann, '', ' for help or', 'Jo')
     await ann.sync()
-    await servers
-      .blog()
-      .authors.add(
-        { name: 'zelda', role: 'editor', password: 'ferns under a granite bridge' },
-        'ann',
-      )
-    const zelda = await servers.openTab('zelda')
+    await a.authors.add(
+      { name: 'zelda', role: 'editor', password: 'ferns under a granite bridge' },
+      'ann',
+    )
+    const zelda = await openTab(a, postId, 'zelda')
     type(zelda, '', ' tickets for', 'Jo for')
     move(ben)
     await sync(zelda, ben)
     expect(await readOutcomes()).toEqual([moved(line.replace('Jo', 'Jo for tickets for help or'))])
-    await servers.blog().erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
+    await a.erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
     expect(await readOutcomes()).toEqual([moved(line.replace('Jo', 'Jo for help or'))])
   })
 
@@ -597,11 +606,11 @@ describe('a repair', () => {
     const [ann, ben] = await openTabs({ body: write(opening, verses(''), parking, dogs, coat) })
     type(ann, '', 'oh ', `hunt ${refrain}`)
     await ann.sync()
-    const cy = await servers.openTab('cy')
+    const cy = await openTab(a, postId, 'cy')
     type(cy, '', 'oh ', `falls ${refrain}`)
     for (const edit of [cut, paste]) edit(ben, verses(''))
     await sync(cy, ben)
-    expect((await readCopy()).overlaps).toMatchObject([
+    expect((await readCopy(a, postId)).overlaps).toMatchObject([
       { combined: write(parking, dogs, coat, verses('oh ')) },
     ])
   })
@@ -625,15 +634,15 @@ describe('a repair', () => {
     type(ann, '', 'Smith ', 'Jo ')
     move(ben)
     await sync(ann, ben)
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     type(ben, 'on', 'on', 'Jo ')
     await ben.sync()
-    await servers.replicate(0, 1)
+    await replicatePost(a, b, postId)
     await sync(ann, ben)
     if (deletes) type(ann, 'Smith ', '')
     await ann.sync()
-    servers.wait(11_000)
-    await servers.replicate(1, 0)
+    a.clock.advance(11_000)
+    await replicatePost(b, a, postId)
     const added = moved(line.replace('Jo', 'Jo Smith'))
     expect(await readOutcomes()).toEqual(deletes ? [added, moved(line)] : [added])
   })
@@ -666,13 +675,14 @@ test.each(
         const [tab, text] = [tabs[server]!, line.replace('0100', numbers[at]!)]
         const body = account === mover ? moved(text) : original.replace(line, text)
         if (text !== line) written.push(moved(text), original.replace(line, text))
-        if (way === 'API') await servers.editByApi(await servers.readPost(server), { body }, server)
+        if (way === 'API')
+          await editByApi(blogs[server]!, await readPost(blogs[server]!, postId), { body })
         else tab.set('body', body)
-        if (way === 'Update') await servers.save(tab, server, account)
+        if (way === 'Update') await saveTab(blogs[server]!, postId, tab, account)
         await tab.sync()
       }
     }
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     expect(written).toEqual(expect.arrayContaining(await readOutcomes()))
   },
 )
@@ -703,17 +713,15 @@ test.each(
   const tabs = await openTabs({ body })
   for (const [at, tab] of tabs.entries()) applyPatches(tab.body, wordPatches(body!, edits[at]!))
   await sync(...tabs)
-  await servers.replicate(0, 1)
+  await replicatePost(a, b, postId)
   const chosen = []
   for (const [server, choice] of pair.entries()) {
-    const { id, text, versions, combined } = (await readCopy(server)).overlaps[0]!
+    const { id, text, versions, combined } = (await readCopy(blogs[server]!, postId)).overlaps[0]!
     const to = [...versions.map((each) => each.text), combined][choices.indexOf(choice)]
     const edit = to === undefined ? undefined : { from: text, to }
-    await servers
-      .blog(server)
-      .workingCopies.resolveOverlap(post.id, server ? 'ben' : 'ann', id, edit)
-    chosen.push((await readCopy(server)).values.body)
+    await blogs[server]!.workingCopies.resolveOverlap(postId, server ? 'ben' : 'ann', id, edit)
+    chosen.push((await readCopy(blogs[server]!, postId)).values.body)
   }
-  await servers.replicate(1, 0)
+  await replicatePost(b, a, postId)
   for (const outcome of await readOutcomes()) expect(chosen).toContain(outcome)
 })

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { CopyValue } from '../../../buckets/collaboration/copies.ts'
 import { SyncClient } from '../../../src/common/collaboration/client.ts'
@@ -7,23 +7,39 @@ import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
 import { historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
 import { overlapBytesMax, overlapsMax } from '../../../src/store/working-copies/overlaps/records.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  editByApi,
+  openTab,
+  postId,
+  readCopy,
+  readOffers,
+  replicatePost,
+  sendSync,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn, sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
 import { rounds } from '../../support/rounds.ts'
 
-const servers = new EditorServers()
-afterEach(() => servers.stop())
+let blogs: TimedSide[]
+let a: TimedSide
+let b: TimedSide
+beforeEach(async () => {
+  blogs = [a, b] = await sidesOn(fakeClock())
+})
 
 const wrap = (text: string): string => `Start here.\n\n${text}\n\nEnd there.`
 const price = (euros: number | string): string => `A loaf costs ${euros} euros.`
 
-const readCopy = async (server = 0) =>
-  (await servers.blog(server).workingCopies.read(postId, 'UTC'))!
-const readOverlap = async (server = 0): Promise<Overlap> => (await readCopy(server)).overlaps[0]!
+const readOverlap = async (server = 0): Promise<Overlap> =>
+  (await readCopy(blogs[server]!, postId)).overlaps[0]!
 const readVersions = async (server = 0): Promise<string[][]> =>
-  (await readCopy(server)).overlaps.map(({ versions }) => versions.map(({ text }) => text).sort())
+  (await readCopy(blogs[server]!, postId)).overlaps.map(({ versions }) =>
+    versions.map(({ text }) => text).sort(),
+  )
 
 function choose({ id, text }: Overlap, to: string, server = 0): Promise<boolean> {
-  return servers.blog(server).workingCopies.resolveOverlap(postId, 'ann', id, { from: text, to })
+  return blogs[server]!.workingCopies.resolveOverlap(postId, 'ann', id, { from: text, to })
 }
 
 async function type(tab: SyncClient, text: string, field = 'body'): Promise<void> {
@@ -40,10 +56,14 @@ async function editApart(
   field = 'body',
 ): Promise<SyncClient> {
   const other = way === 'partition' ? 1 : 0
-  const post = await servers.start(other + 1, { title: 'Bread', body: '', [field]: base })
-  let ann = await servers.openTab('ann')
-  const ben = await servers.openTab('ben', other)
-  if (way.startsWith('API')) await servers.editByApi(post, { [field]: his })
+  const post = await createOn(blogs.slice(0, other + 1), {
+    title: 'Bread',
+    body: '',
+    [field]: base,
+  })
+  let ann = await openTab(a, postId, 'ann')
+  const ben = await openTab(blogs[other]!, postId, 'ben')
+  if (way.startsWith('API')) await editByApi(a, post, { [field]: his })
   else ben.set(field, his)
   if (way !== 'API') await ben.sync()
   const inFlight = way === 'in flight' ? ann.sync() : undefined
@@ -53,11 +73,11 @@ async function editApart(
   await inFlight
   if (way === 'backup') {
     const backup = ann.backup()
-    ann = await servers.openTab('ann')
+    ann = await openTab(a, postId, 'ann')
     ann.recover(backup)
   }
   await ann.sync()
-  await servers.replicate(other, 0)
+  await replicatePost(blogs[other]!, a, postId)
   await ann.sync()
   return ann
 }
@@ -81,8 +101,11 @@ describe.each(ways)('edits made apart (%s)', (way) => {
       [texts[2]]: way.startsWith('API') ? [] : ['ben'],
     })
     expect(await choose(overlap, texts[1])).toBe(true)
-    expect(await readCopy()).toMatchObject({ values: { body: wrap(texts[1]) }, overlaps: [] })
-    expect(await servers.readOffers('ann')).toEqual([])
+    expect(await readCopy(a, postId)).toMatchObject({
+      values: { body: wrap(texts[1]) },
+      overlaps: [],
+    })
+    expect(await readOffers(a, postId, 'ann')).toEqual([])
   })
 
   test('of the title are an overlap', async () => {
@@ -100,18 +123,24 @@ describe.each(ways)('edits made apart (%s)', (way) => {
     ],
   ])('of %j to %j and %j merge into %j', async (...texts) => {
     await editApart(way, texts.map(wrap))
-    expect(await readCopy()).toMatchObject({ values: { body: wrap(texts[3]) }, overlaps: [] })
+    expect(await readCopy(a, postId)).toMatchObject({
+      values: { body: wrap(texts[3]) },
+      overlaps: [],
+    })
   })
 })
 
 test('a snapshot that both sides of a partition restore is inserted once', async () => {
-  const { revision } = await servers.start(2, { title: 'Bread', body: wrap(price(5)) })
-  await type(await servers.openTab('ben', 1), `${wrap(price(5))} Bye.`)
+  const { revision } = await createOn([a, b], { title: 'Bread', body: wrap(price(5)) })
+  await type(await openTab(b, postId, 'ben'), `${wrap(price(5))} Bye.`)
   const changes = { body: wrap(`${price(5)}\n\nIt is fresh.`) }
   for (const server of [0, 1])
-    await servers.blog(server).workingCopies.merge(postId, 'ann', { changes, basedOn: [revision] })
-  await servers.replicate(1, 0)
-  expect(await readCopy()).toMatchObject({ values: { body: `${changes.body} Bye.` }, overlaps: [] })
+    await blogs[server]!.workingCopies.merge(postId, 'ann', { changes, basedOn: [revision] })
+  await replicatePost(b, a, postId)
+  expect(await readCopy(a, postId)).toMatchObject({
+    values: { body: `${changes.body} Bye.` },
+    overlaps: [],
+  })
 })
 
 test('two whole words are not run together', async () => {
@@ -122,19 +151,18 @@ test('two whole words are not run together', async () => {
 test.each(['backup', 'response'])(
   'a %s that a tab has joined is checked by a server that had neither side',
   async (joined) => {
-    const post = await servers.start(2, { title: 'Bread', body: price(5) })
-    const { state } = await servers.blog().workingCopies.open(postId, post, 'UTC')
-    const closed = await servers.openTab('ann')
+    const post = await createOn([a, b], { title: 'Bread', body: price(5) })
+    const { state } = await a.workingCopies.open(postId, post, 'UTC')
+    const closed = await openTab(a, postId, 'ann')
     closed.set('body', price(6))
-    await type(await servers.openTab('ben'), price(7))
+    await type(await openTab(a, postId, 'ben'), price(7))
     let server = 0
-    const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
     const tab: SyncClient = new SyncClient({
       state,
       window: 'a'.repeat(16),
       send(request) {
         if (joined === 'response' && server === 0) tab.set('body', price(6))
-        return servers.blog(server).workingCopies.sync(postId, request, editor)
+        return sendSync(blogs[server]!, postId, 'ann', request)
       },
     })
     await tab.sync()
@@ -146,26 +174,26 @@ test.each(['backup', 'response'])(
 )
 
 test('a recovered backup is visible before any server responds', async () => {
-  await servers.start(1, { title: 'Bread', body: price(5) })
-  const [closed, opened] = [await servers.openTab('ann'), await servers.openTab('ann')]
+  await createOn([a], { title: 'Bread', body: price(5) })
+  const [closed, opened] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ann')]
   closed.set('body', price(6))
   opened.recover(closed.backup())
   expect(opened.body.toJSON()).toBe(price(6))
 })
 
 test('a backup that exceeds a limit syncs once it is shortened', async () => {
-  await servers.start(1, { title: 'Bread', body: price(5) })
-  const [closed, opened] = [await servers.openTab('ann'), await servers.openTab('ann')]
+  await createOn([a], { title: 'Bread', body: price(5) })
+  const [closed, opened] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ann')]
   closed.set('body', price(6))
   closed.set('slug', 'x'.repeat(100_000))
   opened.recover(closed.backup())
   await type(opened, 'short', 'slug')
-  expect((await readCopy()).values).toMatchObject({ body: price(6), slug: 'short' })
+  expect((await readCopy(a, postId)).values).toMatchObject({ body: price(6), slug: 'short' })
 })
 
 test('a captured deletion has a version of its own', async () => {
-  await servers.start(1, { title: 'Bread', body: price(5) })
-  const ann = await servers.openTab('ann')
+  await createOn([a], { title: 'Bread', body: price(5) })
+  const ann = await openTab(a, postId, 'ann')
   const { copy } = ann.capture()
   ann.body.delete(0, 2)
   expect(ann.capture().copy).not.toBe(copy)
@@ -176,10 +204,8 @@ test.each([
   ['are not checked', false, 0],
   ['are checked after a failed request', true, 1],
 ])('crossing keystrokes of live typists %s', async (_, fails, count) => {
-  const post = await servers.start(1, { title: 'Bread', body: price(5) })
-  // Using one reference keeps the clock still.
-  const { workingCopies } = servers.blog()
-  const { state } = await workingCopies.open(postId, post, 'UTC')
+  const post = await createOn([a], { title: 'Bread', body: price(5) })
+  const { state } = await a.workingCopies.open(postId, post, 'UTC')
   let isOffline = false
   const tabs = ['a', 'b'].map(
     (account) =>
@@ -189,11 +215,7 @@ test.each([
         send: (request) =>
           isOffline
             ? Promise.reject(new Error('offline'))
-            : workingCopies.sync(postId, request, {
-                account,
-                zone: 'UTC',
-                authorize: () => undefined,
-              }),
+            : sendSync(a, postId, account, request, { stepMs: 100 }),
       }),
   )
   for (const tab of tabs) {
@@ -210,8 +232,8 @@ test.each([
 })
 
 test('a first keystroke that splits concurrently formatted words is an overlap', async () => {
-  await servers.start(1, { title: 'Bread', body: 'one two three' })
-  const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+  await createOn([a], { title: 'Bread', body: 'one two three' })
+  const [ann, ben] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ben')]
   for (const offset of ['one two'.length, 0]) ann.body.insert(offset, '**')
   ben.body.insert('one '.length, '\n\n')
   await ann.sync()
@@ -227,12 +249,12 @@ test.each([
 ])(
   'first keystrokes that change %j to %j and %j give %i overlaps',
   async (body, hers, his, count) => {
-    await servers.start(2, { title: 'Bread', body })
-    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben', 1)]
+    await createOn([a, b], { title: 'Bread', body })
+    const [ann, ben] = [await openTab(a, postId, 'ann'), await openTab(b, postId, 'ben')]
     ann.set('body', hers)
     ben.set('body', his)
     await ben.sync({ mayDefer: true })
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     await ann.sync({ mayDefer: true })
     expect(await readVersions()).toHaveLength(count)
   },
@@ -259,7 +281,7 @@ describe('an open overlap', () => {
     await type(ann, `${ann.body.toJSON()} It is fresh.`)
     const expected = [6, 7].map((euros) => `Menu\n\n${price(euros)} It is fresh.`)
     expect(await choose(shown, price(7))).toBe(true)
-    expect((await readCopy()).values.body).toBe(expected[1])
+    expect((await readCopy(a, postId)).values.body).toBe(expected[1])
   })
 
   test('follows both authors as they continue their paragraphs', async () => {
@@ -280,20 +302,23 @@ describe('an open overlap', () => {
     const shown = await readOverlap()
     await type(ann, wrap(price(9)))
     expect(await choose(shown, price(7))).toBe(false)
-    await servers.blog().workingCopies.resolveOverlap(postId, 'ann', shown.id)
-    expect(await readCopy()).toMatchObject({ values: { body: wrap(price(9)) }, overlaps: [] })
+    await a.workingCopies.resolveOverlap(postId, 'ann', shown.id)
+    expect(await readCopy(a, postId)).toMatchObject({
+      values: { body: wrap(price(9)) },
+      overlaps: [],
+    })
   })
 
   test('stays resolved when another server finds it later', async () => {
-    await servers.start(2, { title: 'Bread', body: price(5) })
-    await type(await servers.openTab('ann'), price(6))
-    await type(await servers.openTab('ben', 1), price(7))
-    await servers.replicate(0, 1)
-    await servers.replicate(1, 0)
+    await createOn([a, b], { title: 'Bread', body: price(5) })
+    await type(await openTab(a, postId, 'ann'), price(6))
+    await type(await openTab(b, postId, 'ben'), price(7))
+    await replicatePost(a, b, postId)
+    await replicatePost(b, a, postId)
     await choose(await readOverlap(), price(6))
     expect(await readVersions(1)).toHaveLength(1)
-    await servers.replicate(1, 0)
-    expect(await readCopy()).toMatchObject({ values: { body: price(6) }, overlaps: [] })
+    await replicatePost(b, a, postId)
+    expect(await readCopy(a, postId)).toMatchObject({ values: { body: price(6) }, overlaps: [] })
   })
 
   test.each([
@@ -303,34 +328,37 @@ describe('an open overlap', () => {
     'that one side resolves as 6 and the other as %i loses neither choice',
     async (euros, body, versions) => {
       await editApart('partition', [5, 6, 7].map(price))
-      await servers.replicate(0, 1)
+      await replicatePost(a, b, postId)
       await choose(await readOverlap(), price(6))
       await choose(await readOverlap(1), price(euros), 1)
-      await servers.replicate(1, 0)
-      expect([(await readCopy()).values.body, await readVersions()]).toEqual([body, versions])
+      await replicatePost(b, a, postId)
+      expect([(await readCopy(a, postId)).values.body, await readVersions()]).toEqual([
+        body,
+        versions,
+      ])
     },
   )
 
   test('closes when a restored version replaces the text', async () => {
     await editApart('offline', prices)
-    await servers.blog().workingCopies.restore(postId, 'ann', { title: 'Bread', body: price(4) })
-    expect(await readCopy()).toMatchObject({ values: { body: price(4) }, overlaps: [] })
+    await a.workingCopies.restore(postId, 'ann', { title: 'Bread', body: price(4) })
+    expect(await readCopy(a, postId)).toMatchObject({ values: { body: price(4) }, overlaps: [] })
   })
 
   test('of three authors has the version of each', async () => {
-    await servers.start(1, { title: 'Bread', body: price(5) })
+    await createOn([a], { title: 'Bread', body: price(5) })
     const tabs = []
-    for (const account of ['ann', 'ben', 'cy']) tabs.push(await servers.openTab(account))
+    for (const account of ['ann', 'ben', 'cy']) tabs.push(await openTab(a, postId, account))
     for (const [at, tab] of tabs.entries()) await type(tab, price(6 + at))
     expect(await readVersions()).toEqual([[6, 7, 8].map(price)])
   })
 
   test.each([6, 7])('keeps both versions when an outside edit saves %i', async (saved) => {
-    const post = await servers.start(1, { title: 'Bread', body: wrap(price(5)) })
-    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+    const post = await createOn([a], { title: 'Bread', body: wrap(price(5)) })
+    const [ann, ben] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ben')]
     await type(ben, wrap(price(6)))
     await type(ann, wrap(price(7)))
-    await servers.editByApi(post, { body: wrap(price(saved)) })
+    await editByApi(a, post, { body: wrap(price(saved)) })
     await ann.sync()
     expect(await readVersions()).toEqual([[price(6), price(7)]])
   })
@@ -339,7 +367,7 @@ describe('an open overlap', () => {
     await type(await editApart('offline', prices), 'Start here.\n\nEnd there.')
     const overlap = await readOverlap()
     await choose(overlap, overlap.versions[1]!.text)
-    expect((await readCopy()).values.body).toBe(prices[1])
+    expect((await readCopy(a, postId)).values.body).toBe(prices[1])
   })
 
   test('survives compaction', async () => {
@@ -348,14 +376,14 @@ describe('an open overlap', () => {
     expect((await ann.sync()).state?.epoch).toMatch(/^0-1-/)
     expect(await readVersions()).toEqual([[price(6), price(7)]])
     await choose(await readOverlap(), price(7))
-    expect((await readCopy()).values.body).toBe(prices[2])
+    expect((await readCopy(a, postId)).values.body).toBe(prices[2])
   })
 
   test('is discarded into a snapshot with its versions instead of the joined word', async () => {
     const ann = await editApart('offline', [100, 150, 200].map(price))
-    const { workingCopies } = servers.blog()
+    const { workingCopies } = a
     await workingCopies.discard(postId, ann.capture().copy)
-    const { snapshots, overlaps } = await readCopy()
+    const { snapshots, overlaps } = await readCopy(a, postId)
     const snapshot = await workingCopies.readSnapshot(postId, snapshots[0]!.id)
     expect([overlaps, snapshot?.changes['body']]).toEqual([[], `${price(200)}\n\n${price(150)}`])
   })
@@ -366,11 +394,11 @@ describe('an open overlap', () => {
     ['reverted to', '', '', 2],
   ])('is open again when its snapshot is %s', async (how, before, after, times) => {
     const ann = await editApart('offline', [100, 150, 200].map(price).map(wrap))
-    const { workingCopies } = servers.blog()
+    const { workingCopies } = a
     await workingCopies.discard(postId, ann.capture().copy)
-    const id = (await readCopy()).snapshots[0]!.id
+    const id = (await readCopy(a, postId)).snapshots[0]!.id
     const snapshot = (await workingCopies.readSnapshot(postId, id))!
-    await type(await servers.openTab('ben'), before + wrap(price(100)) + after)
+    await type(await openTab(a, postId, 'ben'), before + wrap(price(100)) + after)
     for (let count = 0; count < times; count++) {
       if (how === 'reverted to')
         await workingCopies.restore(postId, 'ann', snapshot.changes, snapshot)
@@ -380,7 +408,7 @@ describe('an open overlap', () => {
     expect(overlap.versions.map(({ writers }) => writers).sort()).toEqual([['ann'], ['ben']])
     await choose(overlap, overlap.versions.find(({ text }) => text.includes('150'))!.text)
     const body = before + wrap(price(150)) + after
-    expect(await readCopy()).toMatchObject({ values: { body }, overlaps: [] })
+    expect(await readCopy(a, postId)).toMatchObject({ values: { body }, overlaps: [] })
   })
 
   test.each([
@@ -389,8 +417,8 @@ describe('an open overlap', () => {
   ])('beyond the limit on their %s has its versions in snapshots', async (_, length, padding) => {
     const write = (euros: number): string =>
       Array.from({ length }, (_, at) => `## Item ${at}\n\n${price(euros)}${padding}`).join('\n\n')
-    await servers.start(1, { title: 'Bread', body: write(5) })
-    const tabs = [await servers.openTab('ann'), await servers.openTab('ben')]
+    await createOn([a], { title: 'Bread', body: write(5) })
+    const tabs = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'ben')]
     for (const [at, tab] of tabs.entries()) {
       for (const { index } of write(5).matchAll(/5 euros/g)) {
         tab.body.delete(index, 1)
@@ -400,24 +428,26 @@ describe('an open overlap', () => {
     }
     const versions = await readVersions()
     expect([versions.length, versions.at(-1)]).toEqual([Math.min(length, overlapsMax + 1), []])
-    expect(await servers.readOffers('ann')).toMatchObject([{ body: write(7) }, { body: write(6) }])
+    expect(await readOffers(a, postId, 'ann')).toMatchObject([
+      { body: write(7) },
+      { body: write(6) },
+    ])
   })
 
   test('is erased with the author of a version', async () => {
-    await servers.start(1, { title: 'Bread', body: price(5) })
-    const blog = servers.blog()
-    await blog.authors.add(
+    await createOn([a], { title: 'Bread', body: price(5) })
+    await a.authors.add(
       { name: 'zelda', role: 'editor', password: 'ferns under a granite bridge' },
       'ann',
     )
-    const [ann, zelda] = [await servers.openTab('ann'), await servers.openTab('zelda')]
+    const [ann, zelda] = [await openTab(a, postId, 'ann'), await openTab(a, postId, 'zelda')]
     await type(ann, price(6))
     await type(zelda, price('private'))
     expect(await readVersions()).toHaveLength(1)
-    await blog.erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
+    await a.erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
     expect(await readVersions()).toEqual([])
     let stored = ''
-    for await (const step of blog.backups.walk({ addresses: true })) {
+    for await (const step of a.backups.walk({ addresses: true })) {
       if (step.kind !== 'copy' || !step.copy.key.startsWith('together/')) continue
       const { documents = [] } = JSON.parse(step.copy.json) as Partial<CopyValue>
       stored +=
@@ -435,19 +465,20 @@ test.each(Array.from({ length: rounds(7, 200) }, (_, seed) => seed))(
     const random = seededRandom(seed)
     const all = [0, 1, 2]
     const typed = all.map(() => price([150, 200, 105, 7][random.uint32() % 4]!))
-    await servers.start(3, { title: 'Bread', body: wrap(price(100)) })
+    blogs.push(await sideOn(a.clock, 2))
+    await createOn(blogs, { title: 'Bread', body: wrap(price(100)) })
     for (const server of all)
-      await type(await servers.openTab(`user${server}`, server), wrap(typed[server]!))
+      await type(await openTab(blogs[server]!, postId, `user${server}`), wrap(typed[server]!))
     const gossip = Array.from({ length: 4 }, () => [random.uint32() % 3, random.uint32() % 3])
     for (const [from = 0, to = 0] of [...gossip, [1, 0], [2, 0], [0, 1], [0, 2]]) {
-      await servers.replicate(from, to)
-      await readCopy(to)
+      await replicatePost(blogs[from]!, blogs[to]!, postId)
+      await readCopy(blogs[to]!, postId)
     }
     const distinct = [...new Set(typed)].sort()
-    const { body } = (await readCopy()).values
+    const { body } = (await readCopy(a, postId)).values
     if (distinct.length === 1) expect(body).toBe(wrap(distinct[0]!))
     for (const server of all) {
-      expect((await readCopy(server)).values.body).toBe(body)
+      expect((await readCopy(blogs[server]!, postId)).values.body).toBe(body)
       expect(await readVersions(server)).toEqual(distinct.length === 1 ? [] : [distinct])
     }
   },

@@ -1,9 +1,18 @@
 /** Prose repeats its words, so matching them between versions must not move or change text that nobody contested. */
 
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
-import { EditorServers } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  editByApi,
+  openTab,
+  postId,
+  replicatePost,
+  saveTab,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn, sidesOn } from '../../support/partitioned-blogs.ts'
 import { rounds } from '../../support/rounds.ts'
 
 const vocabulary = 'the the a of and to in is it river mill, old path. 水車 we'.split(' ')
@@ -33,17 +42,16 @@ test.each(seeds)(
     const { below, section, edit } = createWriter(seed)
     const heading = '\n\n## Second section\n\n'
 
-    const servers = new EditorServers()
-    onTestFinished(() => servers.stop())
+    const a = await sideOn(fakeClock())
     let typed = section()
     const versions = [
-      await servers.start(1, {
+      await createOn([a], {
         title: 'Mill',
         status: 'published',
         body: typed + heading + section(),
       }),
     ]
-    const tab = await servers.openTab('ann')
+    const tab = await openTab(a, postId, 'ann')
     for (let step = 0; step < 5; step++) {
       typed = edit(typed)
       tab.set('body', typed + heading + tab.body.toJSON().split(heading)[1]!)
@@ -51,7 +59,7 @@ test.each(seeds)(
       // Odd seeds also edit earlier revisions, which causes conflicts in the second section.
       const base = versions.at(seed % 2 === 0 ? -1 : below(versions.length))!
       const [first = '', second = ''] = base.body.split(heading)
-      const saved = await servers.editByApi(base, { body: first + heading + edit(second) })
+      const saved = await editByApi(a, base, { body: first + heading + edit(second) })
       versions.push(saved)
       await tab.sync()
       expect(tab.body.toJSON()).toBe(typed + heading + saved.body.split(heading)[1]!)
@@ -63,12 +71,12 @@ test.each(seeds)(
   'edits of separate sections on two sides of a partition all apply, without a restart (seed %i)',
   async (seed) => {
     const { section, edit } = createWriter(seed)
-    const servers = new EditorServers()
-    onTestFinished(() => servers.stop())
+    const blogs = await sidesOn(fakeClock())
+    const [a, b] = blogs
     const sections = [section(), section(), section(), section()]
     const join = (parts: readonly string[]): string =>
       parts.map((part, at) => `## Part ${at}\n\n${part}\n\n`).join('') + 'End.'
-    const post = await servers.start(2, {
+    const post = await createOn([a, b], {
       title: 'Mill',
       status: 'published',
       body: join(sections),
@@ -76,15 +84,15 @@ test.each(seeds)(
     const edited = sections.map(edit)
     const withEdits = (...changed: number[]): string =>
       join(sections.map((part, at) => (changed.includes(at) ? edited[at]! : part)))
-    const tabs = [await servers.openTab('ann'), await servers.openTab('ben', 1)]
+    const tabs = [await openTab(a, postId, 'ann'), await openTab(b, postId, 'ben')]
     for (const [side, tab] of tabs.entries()) {
-      await servers.editByApi(post, { body: withEdits(side) }, side)
+      await editByApi(blogs[side]!, post, { body: withEdits(side) })
       await tab.sync()
       tab.set('body', withEdits(side, 2 + side))
-      if (seed % 3 === side) await servers.save(tab, side)
+      if (seed % 3 === side) await saveTab(blogs[side]!, postId, tab)
       await tab.sync()
     }
-    await servers.replicate(1, 0)
+    await replicatePost(b, a, postId)
     await tabs[0]!.sync()
     expect(tabs[0]!.body.toJSON()).toBe(join(edited))
   },

@@ -1,13 +1,12 @@
 /** Ben saves a phone number together with a retraction. Ann's tab has his text, but has not learned of his save. */
 
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import type { CapturedSave, PostInput } from '../../../src/store/blog/blog.ts'
 import { toFormValues } from '../../../src/store/blog/input/form-values.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
-
-const servers = new EditorServers()
-afterEach(() => servers.stop())
+import { createOn, openTab, postId, requestMs } from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn } from '../../support/partitioned-blogs.ts'
 
 const body = 'Beat 2 eggs.'
 const [early, late] = ['2040-01-01T00:00:00.000Z', '2041-01-01T00:00:00.000Z']
@@ -19,23 +18,25 @@ type Settings = Pick<
 
 /** Ann removes the number again, and saves with her settings. */
 async function saveAfterBen(his: Settings, hers: Settings, initial: Settings = {}) {
-  const base = await servers.start(1, {
+  const a = await sideOn(fakeClock())
+  const base = await createOn([a], {
     title: 'Bread',
     body,
     status: 'published',
     publishedAt: early,
     ...initial,
   })
-  const ben = await servers.openTab('ben')
+  const ben = await openTab(a, postId, 'ben')
   ben.set('body', `Call 555 0100.\n\n${body}`)
   const shown = ben.capture()
   await ben.sync()
-  const ann = await servers.openTab('ann')
+  const ann = await openTab(a, postId, 'ann')
   ann.set('body', `${body} Stir.`)
   const { copy: version, body: text } = ann.capture()
   await ann.sync()
 
-  const { posts, workingCopies } = servers.blog()
+  a.clock.advance(requestMs)
+  const { posts, workingCopies } = a
   const options = { ifMatch: [base.revision], mode: 'change' } as const
   const together = { mark: shown.copy, writers: ['ben'] }
   const bens = await posts.save(

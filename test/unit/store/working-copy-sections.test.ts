@@ -3,12 +3,21 @@
  * `EDITING_SESSIONS` sets the number of sessions, and `EDITING_SEED` the first seed.
  */
 
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { DeduplicatingUndoManager } from '../../../src/web/browser/working-copy/undo.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  openTab,
+  postId,
+  readCopy,
+  replicatePost,
+  sendSync,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sidesOn } from '../../support/partitioned-blogs.ts'
 import { rounds } from '../../support/rounds.ts'
 
 type Pick = <T>(all: readonly T[]) => T
@@ -167,34 +176,40 @@ test.each(sessions)(
     const write = (sections: ReadonlyMap<string, string>): string =>
       headings.map((each) => each + sections.get(each)!).join('') + style.heading('E')
 
-    const servers = new EditorServers()
-    onTestFinished(() => servers.stop())
-    servers.stepMs = network === 'live' ? 200 : 4_000
+    const blogs = await sidesOn(fakeClock())
+    const [a, b] = blogs
+    const stepMs = network === 'live' ? 200 : 4_000
     const serverCount = network === 'across a partition' ? 2 : 1
-    await servers.start(serverCount, { title: 'Ferries', body: write(new Map(original)) })
+    await createOn(blogs.slice(0, serverCount), {
+      title: 'Ferries',
+      body: write(new Map(original)),
+    })
     const accounts = network === 'alone' ? ['ann'] : ['ann', 'ben']
     const editors = []
     for (const [at, account] of accounts.entries()) {
-      const server = at % serverCount
+      const blog = blogs[at % serverCount]!
       const own = new Map(original.filter((_, index) => index % accounts.length === at))
-      const author = new Author(await servers.openTab(account, server), own, style, pick)
-      editors.push({ account, server, author })
+      const author = new Author(await openTab(blog, postId, account, { stepMs }), own, style, pick)
+      editors.push({ account, blog, author })
     }
-    const readCopy = async (server = 0) =>
-      (await servers.blog(server).workingCopies.read(postId, 'UTC'))!
 
     for (let step = 0; step < 30; step++) {
-      const { account, server, author } = pick(editors)
+      const { account, blog, author } = pick(editors)
       const { tab } = author
-      const { workingCopies } = servers.blog(server)
+      blog.clock.advance(stepMs)
       author.edit()
       // Everybody is connected halfway through, and edits on afterwards.
-      if (step === 15 && serverCount === 2) await servers.replicate(1, 0)
+      if (step === 15 && serverCount === 2) await replicatePost(b, a, postId)
       if (step !== 15 && network === 'offline' && account === 'ben') continue
       const request = pick(['none', 'sync', 'sync', 'sync', 'in flight', 'lost', 'restore'])
       if (request === 'lost') {
-        const editor = { account, zone: 'UTC', authorize: () => undefined }
-        await workingCopies.sync(postId, { ...tab.closingRequest(), isClosed: false }, editor)
+        await sendSync(
+          blog,
+          postId,
+          account,
+          { ...tab.closingRequest(), isClosed: false },
+          { stepMs },
+        )
       } else if (request !== 'none') {
         const response = tab.sync({ mayDefer: network === 'live' && request !== 'restore' })
         // The request is built in a microtask.
@@ -203,9 +218,9 @@ test.each(sessions)(
         await response
       }
       if (request === 'restore' && pick([true, false, false])) {
-        const { values, overlaps } = await readCopy(server)
+        const { values, overlaps } = await readCopy(blog, postId)
         expect(overlaps).toEqual([])
-        await workingCopies.restore(postId, account, {
+        await blog.workingCopies.restore(postId, account, {
           title: 'Ferries',
           body: author.revert(values.body),
         })
@@ -215,8 +230,8 @@ test.each(sessions)(
     }
 
     for (const { author } of editors) await author.tab.sync()
-    if (serverCount === 2) await servers.replicate(1, 0)
-    const { values, overlaps } = await readCopy()
+    if (serverCount === 2) await replicatePost(b, a, postId)
+    const { values, overlaps } = await readCopy(a, postId)
     expect(overlaps).toEqual([])
     expect(values.body).toBe(write(new Map(editors.flatMap(({ author }) => [...author.sections]))))
   },

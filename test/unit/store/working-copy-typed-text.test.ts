@@ -1,18 +1,29 @@
 /** A program saves text from the working copy, and its author deletes that text. */
 
-import { afterEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { emptyFormValues } from '../../../src/store/blog/input/form-values.ts'
-import { EditorServers, postId } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  editByApi,
+  openTab,
+  postId,
+  readCopy,
+  readPost,
+  saveTab,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sideOn, type TimedSide } from '../../support/partitioned-blogs.ts'
 
-const servers = new EditorServers()
-afterEach(() => servers.stop())
+let a: TimedSide
+beforeEach(async () => {
+  a = await sideOn(fakeClock())
+})
 
 const wrap = (added: string, end = 'Bring a coat.'): string => `Come at noon.${added}\n\n${end}`
 const start = () =>
-  servers.start(1, { title: 'Fair', body: wrap(''), summary: 'Fun', status: 'published' })
-const readCopy = async () => (await servers.blog().workingCopies.read(postId, 'UTC'))!
+  createOn([a], { title: 'Fair', body: wrap(''), summary: 'Fun', status: 'published' })
 
 async function type(tab: SyncClient, name: string, ...values: string[]): Promise<void> {
   for (const value of values) {
@@ -25,7 +36,7 @@ async function type(tab: SyncClient, name: string, ...values: string[]): Promise
 async function isAsked(tab: SyncClient): Promise<boolean> {
   const shown = tab.capture()
   await tab.sync()
-  const { hasDeletedText } = await servers.blog().workingCopies.inspectSave(postId, {
+  const { hasDeletedText } = await a.workingCopies.inspectSave(postId, {
     account: 'ann',
     version: shown.copy,
     basedOn: shown.was.split('.'),
@@ -51,34 +62,34 @@ describe.each(['before the save', 'after the save', 'after its import'])('delete
     ['a part of a summary', 'summary', 'Fun with Bo today', undefined, 'Fun today', undefined],
   ] as const)('%s does not return', async (_, name, typed, saved, left, expected) => {
     const post = await start()
-    const tab = await servers.openTab('ann')
+    const tab = await openTab(a, postId, 'ann')
     await type(tab, name, typed)
     if (when === 'before the save') await type(tab, name, left)
-    await servers.editByApi(post, { [name]: saved ?? typed })
-    if (when === 'after its import') await readCopy()
+    await editByApi(a, post, { [name]: saved ?? typed })
+    if (when === 'after its import') await readCopy(a, postId)
     tab.set(name, left)
     expect(await isAsked(tab)).toBe(true)
-    const { values, overlaps, isChanged } = await readCopy()
+    const { values, overlaps, isChanged } = await readCopy(a, postId)
     expect([values[name], overlaps, isChanged]).toEqual([expected ?? left, [], true])
   })
 })
 
 test('the deleted text of a custom field does not return', async () => {
   const name = 'data.event.phone'
-  const post = await servers.start(1, { title: 'Fair', type: 'event' })
-  const tab = await servers.openTab('ann')
+  const post = await createOn([a], { title: 'Fair', type: 'event' })
+  const tab = await openTab(a, postId, 'ann')
   await type(tab, name, '555 0100')
-  await servers.editByApi(post, { data: { phone: '555 0100' } })
+  await editByApi(a, post, { data: { phone: '555 0100' } })
   tab.set(name, '')
   expect(await isAsked(tab)).toBe(true)
-  expect(await readCopy()).toMatchObject({ values: { [name]: '' }, isChanged: true })
+  expect(await readCopy(a, postId)).toMatchObject({ values: { [name]: '' }, isChanged: true })
 })
 
 test('deleted text right beside an edit of the program is a conflict', async () => {
   const post = await start()
-  await type(await servers.openTab('ann'), 'body', wrap(call), wrap(''))
-  await servers.editByApi(post, { body: wrap(`${call} Free!`) })
-  const { values, overlaps } = await readCopy()
+  await type(await openTab(a, postId, 'ann'), 'body', wrap(call), wrap(''))
+  await editByApi(a, post, { body: wrap(`${call} Free!`) })
+  const { values, overlaps } = await readCopy(a, postId)
   expect([values.body, overlaps.length]).toEqual([wrap(' Free!'), 1])
 })
 
@@ -109,12 +120,12 @@ describe.each([
     ['rewrites the sentence', (text) => text.replace('First part stays', 'Note')],
   ])('stays deleted or is a conflict if the program %s', async (_, edit) => {
     const [left, read] = [template.replace('|', ''), template.replace('|', typed)]
-    const post = await servers.start(1, { title: 'Fair', [name]: left, status: 'published' })
-    const tab = await servers.openTab('ann')
+    const post = await createOn([a], { title: 'Fair', [name]: left, status: 'published' })
+    const tab = await openTab(a, postId, 'ann')
     await type(tab, name, read, left)
-    await servers.editByApi(post, { [name]: edit(read) })
+    await editByApi(a, post, { [name]: edit(read) })
     const asks = await isAsked(tab)
-    const { values, overlaps } = await readCopy()
+    const { values, overlaps } = await readCopy(a, postId)
     if (overlaps.length > 0) expect(overlaps[0]?.combined).toContain('Note')
     else expect([values[name], asks]).toEqual([edit(read).replace(typed, ''), true])
   })
@@ -122,18 +133,21 @@ describe.each([
 
 test('a note before the body merges with the deletion', async () => {
   const body = 'First part stays.'
-  const post = await servers.start(1, { title: 'Fair', body, status: 'published' })
-  await type(await servers.openTab('ann'), 'body', body + secret, body)
-  await servers.editByApi(post, { body: `Note.\n\n${body}${secret}` })
-  expect(await readCopy()).toMatchObject({ values: { body: `Note.\n\n${body}` }, overlaps: [] })
+  const post = await createOn([a], { title: 'Fair', body, status: 'published' })
+  await type(await openTab(a, postId, 'ann'), 'body', body + secret, body)
+  await editByApi(a, post, { body: `Note.\n\n${body}${secret}` })
+  expect(await readCopy(a, postId)).toMatchObject({
+    values: { body: `Note.\n\n${body}` },
+    overlaps: [],
+  })
 })
 
 test('a typed copy of a saved sentence survives an outside edit', async () => {
   const post = await start()
   const copy = ' Come at noon.'
-  await type(await servers.openTab('ann'), 'body', wrap(`${copy} Oops`), wrap(copy))
-  await servers.editByApi(post, { body: `Note.\n\n${wrap('')}` })
-  expect((await readCopy()).values.body).toBe(`Note.\n\n${wrap(copy)}`)
+  await type(await openTab(a, postId, 'ann'), 'body', wrap(`${copy} Oops`), wrap(copy))
+  await editByApi(a, post, { body: `Note.\n\n${wrap('')}` })
+  expect((await readCopy(a, postId)).values.body).toBe(`Note.\n\n${wrap(copy)}`)
 })
 
 test.each([
@@ -143,19 +157,19 @@ test.each([
   [' free', ' It is free'],
 ])('deleting "%s" never silently shortens "%s"', async (typed, added) => {
   const post = await start()
-  await type(await servers.openTab('ann'), 'body', wrap(typed), wrap(''))
-  await servers.editByApi(post, { body: wrap(added) })
-  const { values, overlaps } = await readCopy()
+  await type(await openTab(a, postId, 'ann'), 'body', wrap(typed), wrap(''))
+  await editByApi(a, post, { body: wrap(added) })
+  const { values, overlaps } = await readCopy(a, postId)
   expect(overlaps[0]?.combined ?? values.body).toContain(added)
 })
 
 test('text that was corrected, continued and then deleted in steps does not return', async () => {
   const post = await start()
-  const tab = await servers.openTab('ann')
+  const tab = await openTab(a, postId, 'ann')
   const states = [' Cal', ' Calk', ' Call 55', call, ' Call 666 0100.', ' Call', '']
   await type(tab, 'body', ...states.map((each) => wrap(each)))
-  await servers.editByApi(post, { body: wrap(' Call 55') })
-  expect((await readCopy()).values.body).toBe(wrap(''))
+  await editByApi(a, post, { body: wrap(' Call 55') })
+  expect((await readCopy(a, postId)).values.body).toBe(wrap(''))
 })
 
 test.each([
@@ -164,28 +178,31 @@ test.each([
   ['has the words of deleted text', wrap(' It is not free.'), wrap(' It is free.')],
 ])('an outside edit that %s is kept, and Update does not ask', async (_, typed, body) => {
   const post = await start()
-  const tab = await servers.openTab('ann')
+  const tab = await openTab(a, postId, 'ann')
   await type(tab, 'body', typed, wrap(''))
-  await servers.editByApi(post, { body })
+  await editByApi(a, post, { body })
   expect([await isAsked(tab), tab.body.toJSON()]).toEqual([false, body])
 })
 
 test('an outside edit can add text again whose deletion was saved', async () => {
   await start()
-  const tab = await servers.openTab('ann')
+  const tab = await openTab(a, postId, 'ann')
   for (const body of [wrap(call), wrap('')]) {
     await type(tab, 'body', body)
-    await servers.save(tab)
+    await saveTab(a, postId, tab)
     await tab.sync()
   }
-  await servers.editByApi(await servers.readPost(), { body: wrap(call) })
-  expect(await readCopy()).toMatchObject({ values: { body: wrap(call) }, isChanged: false })
+  await editByApi(a, await readPost(a, postId), { body: wrap(call) })
+  expect(await readCopy(a, postId)).toMatchObject({
+    values: { body: wrap(call) },
+    isChanged: false,
+  })
 })
 
 test('a reverted summary is no change, and follows another outside edit', async () => {
   const post = await start()
-  await type(await servers.openTab('ann'), 'summary', 'Fun with Bo', 'Fun')
-  expect((await readCopy()).isChanged).toBe(false)
-  await servers.editByApi(post, { summary: 'Rain' })
-  expect(await readCopy()).toMatchObject({ values: { summary: 'Rain' }, isChanged: false })
+  await type(await openTab(a, postId, 'ann'), 'summary', 'Fun with Bo', 'Fun')
+  expect((await readCopy(a, postId)).isChanged).toBe(false)
+  await editByApi(a, post, { summary: 'Rain' })
+  expect(await readCopy(a, postId)).toMatchObject({ values: { summary: 'Rain' }, isChanged: false })
 })

@@ -1,15 +1,20 @@
 /** An author's Undo and Redo, while a co-author edits another paragraph and requests are delayed, lost or rerouted. */
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 
 import { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { DeduplicatingUndoManager } from '../../../src/web/browser/working-copy/undo.ts'
-import { EditorServers } from '../../support/editor-servers.ts'
+import {
+  createOn,
+  openTab,
+  postId,
+  readCopy,
+  replicatePost,
+  sendSync,
+} from '../../support/editor-tabs.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { sidesOn } from '../../support/partitioned-blogs.ts'
 import { variants } from '../../support/rounds.ts'
-
-const servers = new EditorServers()
-beforeAll(() => servers.start(2, { title: 'Unused' }).then(() => undefined))
-afterAll(() => servers.stop())
 
 const body = 'Call Jo on 555 0100 at the hall for tickets.\n\nDogs are welcome.\n\nBring a coat.'
 const offset = 'Call Jo'.length
@@ -40,18 +45,19 @@ function combine(choices: readonly string[], count: number): string[][] {
 }
 
 async function run(names: readonly string[], plan: readonly string[]): Promise<void> {
-  const post = await servers.switchToNewPost({ title: servers.blog().posts.freshId(), body })
-  const ben = await servers.openTab('ben')
-  await servers.replicate(0, 1)
+  const blogs = await sidesOn(fakeClock())
+  const [a, b] = blogs
+  const post = await createOn([a], { title: 'Fair', body })
+  const ben = await openTab(a, postId, 'ben')
+  await replicatePost(a, b, postId)
   let server = 0
   let delivery = ''
   let whileInFlight: (() => void) | undefined
   const ann = new SyncClient({
-    state: (await servers.blog().workingCopies.open(post.id, post, 'UTC')).state,
+    state: (await a.workingCopies.open(postId, post, 'UTC')).state,
     window: 'a'.repeat(16),
     async send(request) {
-      const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
-      const response = await servers.blog(server).workingCopies.sync(post.id, request, editor)
+      const response = await sendSync(blogs[server]!, postId, 'ann', request)
       if (response.state === undefined) return response
       if (delivery.startsWith('response lost')) throw new Error('response lost')
       whileInFlight?.()
@@ -61,7 +67,7 @@ async function run(names: readonly string[], plan: readonly string[]): Promise<v
   const undoManager = new DeduplicatingUndoManager(ann.body)
   undoManager.addTrackedOrigin(null)
   // The same edits without a server give the expected text.
-  const alone = await servers.openTab('cho')
+  const alone = await openTab(a, postId, 'cho')
   const aloneManager = new DeduplicatingUndoManager(alone.body)
   aloneManager.addTrackedOrigin(null)
   function edit(name: string): void {
@@ -86,10 +92,10 @@ async function run(names: readonly string[], plan: readonly string[]): Promise<v
   for (let round = 0; round < 3; round++) {
     await ann.sync()
     await ben.sync()
-    await servers.replicate(1, 0)
-    await servers.replicate(0, 1)
+    await replicatePost(b, a, postId)
+    await replicatePost(a, b, postId)
   }
-  const { values, overlaps } = (await servers.blog().workingCopies.read(post.id, 'UTC'))!
+  const { values, overlaps } = await readCopy(a, postId)
   expect(values.body).toBe(alone.body.toJSON() + ' Do.'.repeat(plan.length))
   expect(overlaps).toEqual([])
 }

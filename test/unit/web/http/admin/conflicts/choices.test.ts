@@ -1,10 +1,20 @@
 /** Choosing an author in the admin decides only the sentences that collide, however the edits met. */
 
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { PostView } from '../../../../../../src/store/blog/blog.ts'
 import { parseAttributes } from '../../../../../../src/testing/simulator/clients/sent-form.ts'
-import { EditorServers } from '../../../../../support/editor-servers.ts'
+import {
+  createOn,
+  openTab,
+  postId,
+  readPost,
+  replicatePost,
+  requestMs,
+  saveTab,
+} from '../../../../../support/editor-tabs.ts'
+import { fakeClock } from '../../../../../support/fake-clock.ts'
+import { sidesOn, type TimedSide } from '../../../../../support/partitioned-blogs.ts'
 import { buttonField } from '../../../../../support/sent-form.ts'
 import {
   createBlogServer,
@@ -26,57 +36,63 @@ const edits = { ann: write(450), ben: write(520, call, dogs) }
 const results = { ann: write(450, '', dogs), ben: write(520, '', dogs) }
 const authors = ['ann', 'ben'] as const
 
-const servers = new EditorServers()
+let blogs: TimedSide[]
+let a: TimedSide
+let b: TimedSide
 let writers: Writer[]
 let base: PostView
 
 beforeEach(async () => {
-  base = await servers.start(2, {
+  blogs = [a, b] = await sidesOn(fakeClock())
+  base = await createOn([a, b], {
     title: 'Canal',
     body: original,
     status: 'published',
     publishedAt: '2020-01-01T00:00:00.000Z',
   })
   writers = await Promise.all(
-    authors.map((name, at) => writerAt(createBlogServer(servers.blog(at)), servers.blog(at), name)),
+    authors.map((name, at) => writerAt(createBlogServer(blogs[at]!), blogs[at]!, name)),
   )
 })
-afterEach(() => servers.stop())
 
 const load = async (page = '', server = 0) =>
-  (await writers[server]!.get(`/admin/posts/${base.id}${page}`)).text()
+  (await writers[server]!.get(`/admin/posts/${postId}${page}`)).text()
 
 function findChoice(html: string, author: string): string {
   const [button = ''] = new RegExp(`<button [^>]*>(?:Use|Keep) ${author}’s`).exec(html) ?? []
   return parseAttributes(button).get('value')!
 }
 
-const submit = (resolve: string, server = 0) =>
-  submitAndConfirm(writers[server]!, `/admin/posts/${base.id}/conflicts`, { resolve })
+function submit(resolve: string, server = 0): Promise<Response> {
+  a.clock.advance(requestMs)
+  return submitAndConfirm(writers[server]!, `/admin/posts/${postId}/conflicts`, { resolve })
+}
 
-const readBody = async () => (await servers.openTab('ann')).body.toJSON()
+const readBody = async () => (await openTab(a, postId, 'ann')).body.toJSON()
 
 async function heal(): Promise<void> {
-  await servers.replicate(1, 0)
+  await replicatePost(b, a, postId)
   await load()
-  await servers.replicate(0, 1)
+  await replicatePost(a, b, postId)
 }
 
 async function save(texts: Readonly<Record<string, string>>, from = base): Promise<void> {
   const options = { ifMatch: from.revision.split('.'), mode: 'change' } as const
-  for (const [by, body] of Object.entries(texts))
-    await servers.blog().posts.save(base.id, { body }, { ...options, by })
+  for (const [by, body] of Object.entries(texts)) {
+    a.clock.advance(requestMs)
+    await a.posts.save(postId, { body }, { ...options, by })
+  }
 }
 
 async function typeApart(texts: typeof edits, pressesUpdate: boolean): Promise<void> {
-  await servers.openTab('ann')
-  await servers.replicate(0, 1)
+  await openTab(a, postId, 'ann')
+  await replicatePost(a, b, postId)
   for (const [server, author] of authors.entries()) {
-    const tab = await servers.openTab(author, server)
+    const tab = await openTab(blogs[server]!, postId, author)
     tab.set('body', texts[author])
-    await (pressesUpdate ? servers.save(tab, server, author) : tab.sync())
+    await (pressesUpdate ? saveTab(blogs[server]!, postId, tab, author) : tab.sync())
   }
-  servers.wait(60_000)
+  a.clock.advance(60_000)
 }
 
 describe.each([
@@ -103,8 +119,8 @@ describe.each([
 
     await submit(findChoice(html, author))
     for (const each of ['', '/conflicts']) expect(await load(each)).not.toContain('name="resolve"')
-    await servers.save(await servers.openTab('ann'))
-    expect(await servers.readPost()).toMatchObject({ body: results[author], conflicts: [] })
+    await saveTab(a, postId, await openTab(a, postId, 'ann'))
+    expect(await readPost(a, postId)).toMatchObject({ body: results[author], conflicts: [] })
   })
 
   test.each(authors)(
@@ -127,7 +143,7 @@ describe('typing after a conflict has appeared', () => {
   async function typeMore(from: string | RegExp, to: string): Promise<string> {
     await typeApart(edits, false)
     await heal()
-    const tab = await servers.openTab('ann')
+    const tab = await openTab(a, postId, 'ann')
     tab.set('body', tab.body.toJSON().replace(from, to))
     await tab.sync()
     return load()
@@ -170,11 +186,11 @@ describe('a saved conflict', () => {
 
   test('has a row for the text that readers see if both choices change it', async () => {
     await save(edits)
-    const { body } = await servers.readPost()
+    const { body } = await readPost(a, postId)
     const html = await load('/conflicts')
     expect(html).not.toContain('(current)')
     await submit(buttonField(html, 'Keep the current text')['resolve']!)
-    expect(await servers.readPost()).toMatchObject({ body, conflicts: [] })
+    expect(await readPost(a, postId)).toMatchObject({ body, conflicts: [] })
   })
 
   test('quotes all that “Keep both” restores, also a word that a new sentence repeats', async () => {
@@ -199,7 +215,7 @@ describe('a saved conflict', () => {
 
   test('offers only the current text if the passage was edited since', async () => {
     await save(edits)
-    const post = await servers.readPost()
+    const post = await readPost(a, postId)
     await save({ cho: post.body.replace('noon', 'dawn') }, post)
     expect(await listResolutions()).toEqual(['shown'])
   })
@@ -211,6 +227,6 @@ describe('a saved conflict', () => {
     const page = await (await submit(findChoice(html, 'ben'))).text()
     expect(plainText(page)).toContain('already been resolved')
     expect(page).not.toContain('<textarea')
-    expect((await servers.readPost()).body).toBe(results.ann)
+    expect((await readPost(a, postId)).body).toBe(results.ann)
   })
 })

@@ -1,4 +1,4 @@
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 
 import {
@@ -13,7 +13,9 @@ import { insertBlocks } from '../../../../../../src/web/browser/rich-text/conten
 import { setLink } from '../../../../../../src/web/browser/rich-text/content/links.ts'
 import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
 import { parseMarkdown } from '../../../../../../src/web/browser/rich-text/markdown/parse.ts'
-import { EditorServers } from '../../../../../support/editor-servers.ts'
+import { createOn, openTab, postId } from '../../../../../support/editor-tabs.ts'
+import { fakeClock } from '../../../../../support/fake-clock.ts'
+import { sideOn } from '../../../../../support/partitioned-blogs.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
 
 const open = (source: string | HeadlessEditor | Y.Doc) =>
@@ -394,10 +396,9 @@ describe.each([
         /^strong."Hot"., " dry kiln \\"a\\""$/,
       ],
     ])('%s', async (_, body, first, second, expected) => {
-      const servers = new EditorServers()
-      onTestFinished(() => servers.stop())
-      await servers.start(1, { title: 'Kiln', body })
-      const tabs = [await servers.openTab('ana'), await servers.openTab('ben')]
+      const a = await sideOn(fakeClock())
+      await createOn([a], { title: 'Kiln', body })
+      const tabs = [await openTab(a, postId, 'ana'), await openTab(a, postId, 'ben')]
       const [ana, ben] = [tabs[1 - late]!, tabs[late]!]
       const editor = open(ben.doc)
       const coauthor = open(ana.doc)
