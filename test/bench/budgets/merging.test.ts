@@ -12,6 +12,7 @@ import { readBases, revisionOf, rootFields } from '../../support/histories.ts'
 import { findPostLinks } from '../../../buckets/posts/fields/relations.ts'
 import { diffTexts } from '../../../buckets/text/diff.ts'
 import { mergeText } from '../../../buckets/text/merge-text.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const byId = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
   new Map(revisions.map((revision) => [revision.id, revision]))
@@ -31,8 +32,8 @@ function save(parents: readonly Revision[], change: Partial<PostFields>, nowMs: 
 
 const root = revisionOf(rootFields)
 
-test('merges three revisions with 200 conflicting lines each', () => {
-  const lines = Array.from({ length: 10_000 }, (_, n) => `Line ${n} of a long text.`)
+test('merges three revisions with a conflict in every fiftieth line', () => {
+  const lines = Array.from({ length: rounds(3_000, 10_000) }, (_, n) => `Line ${n} of a long text.`)
   const by = (name: string): string =>
     lines.map((line, n) => (n % 50 === 0 ? `${name} wrote ${n}` : line)).join('\n')
   const start = save([root], { body: lines.join('\n') }, 2_000)
@@ -44,7 +45,7 @@ test('merges three revisions with 200 conflicting lines each', () => {
   const startedMs = cpuMs()
   const pairMs = startedMs - pairStartMs
   const result = resolveView(post(start, ...saves), byId(root, start))
-  expect(result.conflicts).toHaveLength(400)
+  expect(result.conflicts).toHaveLength(2 * (lines.length / 50))
   // It would cost far more if the bodies were diffed again for each conflict.
   const tookMs = cpuMs() - startedMs
   expect(tookMs / pairMs).toBeLessThan(15)
@@ -72,14 +73,14 @@ test('skips the word diff when a megabyte is replaced completely', () => {
   expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])
 })
 
-test.each<[string, number, (at: number, version: number) => string]>([
+test.each<[string, number, (at: number, version: number, length: number) => string]>([
   [
     'lines that both sides edited',
     20_000,
     (at, version) => `${version % 2} line w${at} is here ${version >> 1}\n`,
   ],
   ['identical lines', 450_000, (at, version) => (at === version * 1_000 ? 'b\n' : 'a\n')],
-  ['shuffled lines', 30_000, (at, version) => `w${(at * (6 * version + 1)) % 30_000}\n`],
+  ['shuffled lines', 30_000, (at, version, length) => `w${(at * (6 * version + 1)) % length}\n`],
   [
     'sentences in one line',
     100_000,
@@ -93,15 +94,16 @@ test.each<[string, number, (at: number, version: number) => string]>([
 ])('merges a large post of %s in about linear time', (_name, fullLength, write) => {
   function measureMs(length: number): number {
     const create = (version: number): string =>
-      Array.from({ length }, (_, at) => write(at, version)).join('')
+      Array.from({ length }, (_, at) => write(at, version, length)).join('')
     const texts = [create(0), create(1), create(2)] as const
     const startedMs = cpuMs()
     expect(mergeText(...texts).conflicts).not.toEqual([])
     return cpuMs() - startedMs
   }
-  const tenthMs = measureMs(fullLength / 10)
+  const length = rounds(fullLength / 4, fullLength)
+  const tenthMs = measureMs(length / 10)
   // Linear growth gives 10, and quadratic growth 100.
-  expect(measureMs(fullLength) / tenthMs).toBeLessThan(40)
+  expect(measureMs(length) / tenthMs).toBeLessThan(40)
 })
 
 test('repairs 1,500 edits that two editors have both made in a long post', async () => {
