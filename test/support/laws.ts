@@ -1,6 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
+import { rounds } from './rounds.ts'
+
 /**
  * Tests the three laws that make a merge independent of the order in which siblings arrive.
  *
@@ -9,7 +11,7 @@ import { expect, test } from 'vitest'
 export function mergeLaws<T>(
   merge: (a: T, b: T) => T,
   values: fc.Arbitrary<T>,
-  numRuns = 200,
+  numRuns = rounds(60, 200),
 ): void {
   const canonical = values.map((value) => merge(value, value))
 

@@ -15,6 +15,7 @@ import {
 } from '../../../buckets/legacy/shared-document.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { mergeLaws } from '../../support/laws.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const first = 'The sky is blue.'
 
@@ -74,6 +75,7 @@ describe('shared document siblings', () => {
           value: all,
         })
       }),
+      { numRuns: rounds(30, 100) },
     )
   })
 

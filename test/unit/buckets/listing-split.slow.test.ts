@@ -27,6 +27,7 @@ import {
 import type { Directory, Entry } from '../../../buckets/listings/listing-schema.ts'
 import { limits } from '../../../src/common/limits.ts'
 import { interleave, ListingModel, type Row } from '../../support/listing-model.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const bytesMax = 500
 
@@ -151,7 +152,7 @@ describe('interleaved listing writes and splits', () => {
           }
         })
       }),
-      { numRuns: 40 },
+      { numRuns: rounds(12, 40) },
     )
   })
 
@@ -170,7 +171,7 @@ describe('interleaved listing writes and splits', () => {
             expect(shown.get(register)).toEqual(entry)
         }
       }),
-      { numRuns: 200, examples: [[concurrentSplits]] },
+      { numRuns: rounds(50, 200), examples: [[concurrentSplits]] },
     )
   })
 
@@ -210,7 +211,7 @@ describe('interleaved listing writes and splits', () => {
           }
         }
       }),
-      { numRuns: 100 },
+      { numRuns: rounds(30, 100) },
     )
   })
 })

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { defaultFields, normaliseFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { slugify, slugKey, tagDisplayNames, normaliseTags, tagKey } from '../../../buckets/names.ts'
 import { limits } from '../../../src/common/limits.ts'
+import { rounds } from '../../support/rounds.ts'
 
 describe('tag keys', () => {
   test.each([
@@ -122,7 +123,7 @@ describe('normaliseFields', () => {
         const once = normaliseFields(input)
         expect(normaliseFields(once)).toEqual(once)
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(150, 500) },
     )
   })
 })

@@ -22,6 +22,7 @@ import { exportedTypes } from '../../../buckets/registry/record-kind.ts'
 import { deletionRules } from '../../../src/import-export/migrate/deletions.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { examplesFolder, listExamples, storedExamples } from '../../support/stored-examples.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const kinds = await Promise.all(
   recordKinds.map(async (kind) => ({ name: kind.name, kind, bucket: await loadBucket(kind) })),
@@ -229,6 +230,6 @@ describe.each(parsedExamples)('the stored example $file', ({ bucket, text }) => 
       .oneof(fc.subarray(changes, { maxLength: Math.min(3, changes.length) }), fc.subarray(changes))
       .map((some) => applyChanges(some)[0])
       .filter((variant) => variant !== undefined)
-    mergeLaws<unknown>((a, b) => bucket.merge(a, b), variants, 50)
+    mergeLaws<unknown>((a, b) => bucket.merge(a, b), variants, rounds(15, 50))
   })
 })

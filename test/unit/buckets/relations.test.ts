@@ -10,6 +10,7 @@ import {
   relationSet,
   type Relation,
 } from '../../../buckets/posts/fields/relations.ts'
+import { rounds } from '../../support/rounds.ts'
 
 describe('parseRelation', () => {
   test.each([
@@ -64,7 +65,7 @@ describe('stored relations', () => {
           stored,
         )
       }),
-      { numRuns: 1_000 },
+      { numRuns: rounds(150, 1_000) },
     )
   })
 })

@@ -10,6 +10,7 @@ import {
   writeRetractable,
   type Retractable,
 } from '../../../buckets/retractable.ts'
+import { rounds } from '../../support/rounds.ts'
 
 /** The value is its own strictness. */
 type Level = Retractable<Register<number>>
@@ -56,7 +57,7 @@ describe('a retractable register', () => {
         expect(register.value).toBe(Math.max(0, ...heads.map((head) => head.value)))
       }
     })
-    await fc.assert(property, { seed: 1, numRuns: 300 })
+    await fc.assert(property, { seed: 1, numRuns: rounds(100, 300) })
   })
 
   it('obeys the merge laws and its schema when older servers write too', async () => {
@@ -75,7 +76,7 @@ describe('a retractable register', () => {
       expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)))
       expect(schema.parse(merge(a, b))).toEqual(merge(a, b))
     })
-    await fc.assert(property, { seed: 1, numRuns: 1000 })
+    await fc.assert(property, { seed: 1, numRuns: rounds(250, 1_000) })
   })
 
   it('stays small and keeps a retraction through 1,000 concurrent writes', () => {
@@ -83,7 +84,7 @@ describe('a retractable register', () => {
     for (let step = 1; step <= 1000; step++) other = write(other, step % 2, 100 + step)
     const merged = merge(write(initial, 1, 2), other)
     expect(merged.value).toBe(1)
-    expect(JSON.stringify(merged).length).toBeLessThan(1000)
+    expect(JSON.stringify(merged).length).toBeLessThan(1_000)
   })
 
   it('accepts a reversal by an older server that copies the outdated causal field', () => {

@@ -17,6 +17,7 @@ import {
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
+import { rounds } from '../../support/rounds.ts'
 
 type Write<T> = (value: T, nowMs: number, nonce: string) => T
 
@@ -52,7 +53,7 @@ async function checkLaws<T>(
       })
     },
   )
-  await fc.assert(property, { seed: 1, numRuns: 400 })
+  await fc.assert(property, { seed: 1, numRuns: rounds(120, 400) })
 }
 
 test('comments obey the merge laws after retries, edits and decisions', async () => {

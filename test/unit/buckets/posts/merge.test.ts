@@ -20,6 +20,7 @@ import { isReference, type PostValue } from '../../../../buckets/posts/schema.ts
 import { limits } from '../../../../src/common/limits.ts'
 import { descends, histories, revisionOf } from '../../../support/histories.ts'
 import { mergeLaws } from '../../../support/laws.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 const headIds = (value: PostValue): readonly string[] => value.heads.map((head) => head.id)
 
@@ -45,7 +46,7 @@ describe('merging siblings with a shared history', () => {
         expect(mergePosts(a, b)).toEqual(mergePosts(b, a))
         expect(mergePosts(mergePosts(a, b), c)).toEqual(mergePosts(a, mergePosts(b, c)))
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(100, 500) },
     )
   })
 
@@ -59,7 +60,7 @@ describe('merging siblings with a shared history', () => {
         expect(mergePosts(mergePosts(a, b), c)).toEqual(mergePosts(a, mergePosts(b, c)))
         expect(mergePosts(a, b)).toEqual(mergePosts(b, a))
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(100, 500) },
     )
   })
 

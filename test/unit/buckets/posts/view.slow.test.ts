@@ -24,6 +24,7 @@ import {
   revisionOf,
   rootFields,
 } from '../../../support/histories.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 const byId = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
   new Map(revisions.map((revision) => [revision.id, revision]))
@@ -393,7 +394,7 @@ describe('the view of any history', () => {
         const truncated = { ...complete, ancestors: newestAncestors(complete.ancestors, kept) }
         expect(resolveView(truncated, saved)).toEqual(resolveView(complete, saved))
       }),
-      { numRuns: 300 },
+      { numRuns: rounds(100, 300) },
     )
   })
 

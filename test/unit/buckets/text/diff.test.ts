@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 
 import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../buckets/text/diff.ts'
 import { sliceLines } from '../../../../buckets/text/merge-text.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat on a mat', 'x')
 const text = fc.oneof(
@@ -44,7 +45,7 @@ describe('diffTexts', () => {
           expect(alike).toBe(!block.isChanged)
         }
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(150, 500) },
     )
   })
 

@@ -8,6 +8,7 @@ import {
   classify,
   isAmbiguous,
 } from '../../../../src/testing/simulator/model/merge-oracle/oracle.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 describe('generated edits', () => {
   /** Pairs that exercise rare rules: repeated headings, and unchanged lines with a doubtful match. */
@@ -81,6 +82,6 @@ test('a new word is in the merged text or a conflict, and in a merged working co
         }
       },
     ),
-    { numRuns: 500 },
+    { numRuns: rounds(120, 500) },
   )
 })

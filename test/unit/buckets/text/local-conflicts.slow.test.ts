@@ -14,7 +14,7 @@ const vocabulary =
 const word = fc.constantFrom(...vocabulary.split(' '))
 const words = fc.array(word, { minLength: 4, maxLength: 14 })
 const width = fc.integer({ min: 26, max: 80 })
-const options = { numRuns: rounds(60, 600) }
+const options = { numRuns: rounds(20, 600) }
 
 /** Paragraphs of sentences of words. Each sentence starts with a name that identifies it. */
 type Essay = readonly (readonly (readonly string[])[])[]

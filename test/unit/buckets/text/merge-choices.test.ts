@@ -52,7 +52,7 @@ test.each(Object.entries(layouts))(
       const unwrap = (text: string) => text.replace(/\n(?=\S)/g, ' ')
       expect([earlier, later].map(unwrap)).toEqual([write(sides, 2), write(sides, 3)].map(unwrap))
     })
-    await fc.assert(law, { numRuns: rounds(100, 5_000) })
+    await fc.assert(law, { numRuns: rounds(25, 5_000) })
   },
 )
 

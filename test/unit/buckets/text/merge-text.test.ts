@@ -12,6 +12,7 @@ import {
 import { lineMap, sliceLines, mergeText } from '../../../../buckets/text/merge-text.ts'
 import { findRegions } from '../../../../buckets/text/regions.ts'
 import { seededRandom } from '../../../../src/testing/simulator/world/seeded-random.ts'
+import { rounds, variants } from '../../../support/rounds.ts'
 
 /** Few distinct lines, so that edits often overlap. */
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat', 'x')
@@ -62,7 +63,7 @@ describe('diffTokens', () => {
           if (before !== undefined) expect(before.base[1]).toBeLessThan(hunk.base[0])
         }
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(100, 500) },
     )
   })
 
@@ -97,7 +98,7 @@ describe('findRegions', () => {
           expect(ranges.flatMap((range) => list.slice(...range))).toEqual(list)
         }
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(100, 500) },
     )
   })
 })
@@ -114,7 +115,7 @@ describe('mergeText', () => {
           expect(merged).toEqual({ text: a, conflicts: [] })
         }
       }),
-      { numRuns: 500 },
+      { numRuns: rounds(100, 500) },
     )
   })
 
@@ -130,7 +131,7 @@ describe('mergeText', () => {
         if (one.conflicts.length === 0) expect(other).toEqual(one)
       }),
       {
-        numRuns: 1_000,
+        numRuns: rounds(150, 1_000),
         examples: [['the dog sat\nc d\n\nc d\nx', 'c d', 'c d\nb\nx\n\nx\nthe dog sat']],
       },
     )
@@ -262,6 +263,13 @@ describe('6,000 half-blank lines, both sides changed', () => {
         expect(diffTokens(base, side, budget)).toBeDefined()
         expect(stepsMax - budget.steps).toBeLessThan(stepsMax / 10)
       }
+    },
+  )
+
+  test.each(variants(1, [100, 10, 300]))(
+    'lose no change in a merge (%i of 1,000 lines changed on each side)',
+    (perMille) => {
+      const [earlier, later] = [edit(base, 2, perMille), edit(base, 3, perMille)]
       const merged = mergeText(base.join('\n'), earlier.join('\n'), later.join('\n'))
       const perSide = (text: string, seed: number): number =>
         text.split('\n').filter((line) => line.startsWith(`${seed} `)).length

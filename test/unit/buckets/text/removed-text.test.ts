@@ -288,7 +288,7 @@ describe('if both sides removed lines', () => {
           expect(text.match(/(?<=Line)[a-f]/g)?.sort() ?? []).toEqual(kept)
         },
       ),
-      { numRuns: rounds(150, 5_000) },
+      { numRuns: rounds(60, 5_000) },
     )
   })
 })

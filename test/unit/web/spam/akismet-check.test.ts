@@ -24,6 +24,7 @@ import {
 import { recordingLog } from '../../../support/open-blog.ts'
 import { until } from '../../../support/program.ts'
 import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 const submission: Submission = {
   author: 'Ana Lógica',
@@ -334,10 +335,10 @@ describe('the Akismet check during failures', () => {
     await until('few connections are kept', 20_000, () => akismet.connections() <= 2)
   })
 
-  test('leaks no connections after 300 mixed failures', async () => {
+  test('leaks no connections after many mixed failures', async () => {
     const warn = vi.spyOn(console, 'warn')
     const kinds: Behaviour[] = ['resets', 'truncates', 'fails', 'portal', 'floods', 'redirects']
-    for (let n = 0; n < 300; n++) {
+    for (let n = 0; n < rounds(60, 300); n++) {
       akismet.behave(kinds[n % kinds.length] ?? 'fails')
       expect((await check.check(submission)).kind).toBe('unknown')
       clock.advance(akismetPauseMsMax)
