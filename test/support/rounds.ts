@@ -35,3 +35,10 @@ export function pairwise<T>(
   }
   return all.filter((_, at) => chosen.has(at))
 }
+
+/**
+ * Samples a table with two dimensions, which `pairwise` cannot shorten. Each row gets every `stride`th case, so that any `stride`
+ * successive rows have all of them. Returns all cases under `npm run test:all`.
+ */
+export const staggered = <T>(row: number, stride: number, all: readonly T[]): readonly T[] =>
+  isFullRun ? all : all.filter((_, at) => (at + row) % stride === 0)

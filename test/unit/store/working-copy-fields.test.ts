@@ -18,6 +18,7 @@ import {
 } from '../../support/editor-tabs.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
+import { staggered } from '../../support/rounds.ts'
 
 let a: TimedSide
 let b: TimedSide
@@ -43,7 +44,7 @@ async function deliverBensSave(): Promise<void> {
   await replicatePost(b, a, postId)
 }
 
-describe.each<[string, () => Promise<unknown>]>([
+const deliveries: [string, () => Promise<unknown>][] = [
   ['offline during a save', deliverBensSave],
   ['across a partition from a save', () => ann.sync().then(deliverBensSave)],
   ['concurrently with an unsaved change', () => ben.sync().then(() => replicatePost(b, a, postId))],
@@ -56,16 +57,21 @@ describe.each<[string, () => Promise<unknown>]>([
       ann.recover(backup)
     },
   ],
-])('a field that was changed %s', (when, deliver) => {
-  test.each([
-    ['tags', 'farm, old, Ann', 'ben, farm', 'Ann, ben, farm', 0],
-    ['aliases', '/ann', '/ben', '/ann\n/ben', 0],
-    ['summary', 'Same', 'Same', 'Same', 0],
-    ['summary', 'By Ann', 'By Ben', 'By Ben', 1],
-    ['at', '2031-05-11T09:00', '2031-06-01T09:00', '2031-06-01T09:00', 1],
-    ['at', '2031-06-01T09:00', '2031-05-11T09:00', '2031-06-01T09:00', 1],
-    ['at', '', '2031-06-01T09:00', '2031-06-01T09:00', 1],
-  ])('merges %s %j and %j into %j', async (name, anns, bens, merged, overlaps) => {
+]
+
+describe.each(deliveries)('a field that was changed %s', (when, deliver) => {
+  const row = deliveries.findIndex(([each]) => each === when)
+  test.each(
+    staggered(row, 2, [
+      ['tags', 'farm, old, Ann', 'ben, farm', 'Ann, ben, farm', 0],
+      ['aliases', '/ann', '/ben', '/ann\n/ben', 0],
+      ['summary', 'Same', 'Same', 'Same', 0],
+      ['summary', 'By Ann', 'By Ben', 'By Ben', 1],
+      ['at', '2031-05-11T09:00', '2031-06-01T09:00', '2031-06-01T09:00', 1],
+      ['at', '2031-06-01T09:00', '2031-05-11T09:00', '2031-06-01T09:00', 1],
+      ['at', '', '2031-06-01T09:00', '2031-06-01T09:00', 1],
+    ]),
+  )('merges %s %j and %j into %j', async (name, anns, bens, merged, overlaps) => {
     ann.set(name, anns)
     ben.set(name, bens)
     await deliver()

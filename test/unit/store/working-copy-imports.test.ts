@@ -15,7 +15,7 @@ import {
 } from '../../support/editor-tabs.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { sideOn, sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
-import { rounds } from '../../support/rounds.ts'
+import { pairwise, rounds } from '../../support/rounds.ts'
 
 let blogs: TimedSide[]
 let a: TimedSide
@@ -115,11 +115,11 @@ test.each([0, 1, 2, 3])(
   },
 )
 
-test.each(
-  ['nobody', 'the API', 'an editor save'].flatMap((by) =>
-    [0, 1].flatMap((server) => [`${owls}\n\n`, ' hunt'].map((text) => [text, by, server] as const)),
-  ),
-)(
+const retries = ['nobody', 'the API', 'an editor save'].flatMap((by) =>
+  [0, 1].flatMap((server) => [`${owls}\n\n`, ' hunt'].map((text) => [text, by, server] as const)),
+)
+
+test.each(pairwise(retries, (each) => each))(
   'a retried save is imported once, with %j removed by %s on server %i',
   async (text, by, server) => {
     const post = await createOn([a, b], { title: 'Farm', status: 'draft', body: wrap() })
@@ -198,7 +198,7 @@ test('a tab that keeps typing through a discard is offered only its latest text'
   expect(await readOffers(a, postId, 'ann', 'superseded')).toMatchObject([{ body: owls }])
 })
 
-const seeds = Array.from({ length: rounds(14, 450) }, (_, seed) => seed)
+const seeds = Array.from({ length: rounds(3, 450) }, (_, seed) => seed)
 /** A losing step displaces a typed word, and only one of its two positions can be repaired. */
 const displacingSeeds = [181, 221, 275, 355]
 

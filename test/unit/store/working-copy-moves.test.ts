@@ -20,7 +20,7 @@ import {
 } from '../../support/editor-tabs.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
-import { isFullRun, rounds } from '../../support/rounds.ts'
+import { isFullRun, pairwise, rounds, staggered } from '../../support/rounds.ts'
 
 let blogs: TimedSide[]
 let a: TimedSide
@@ -99,17 +99,22 @@ async function editInFlight(tab: SyncClient, edit: () => void): Promise<void> {
   await response
 }
 
+const crossings = pairwise(
+  ['edit', 'cut'].flatMap((first) =>
+    ['before its request', 'in flight'].flatMap((second) =>
+      ['the same', 'a later'].flatMap((request) =>
+        [true, false].map((isLive) => [first, second, request, isLive] as const),
+      ),
+    ),
+  ),
+  (each) => each,
+)
+
 describe.each([
   ['live', true],
   ['offline', false],
 ])('a move that crosses an edit (%s)', (_, isLive) => {
-  test.each(
-    ['edit', 'cut'].flatMap((first) =>
-      ['before its request', 'in flight'].flatMap((second) =>
-        ['the same', 'a later'].map((request) => [first, second, request]),
-      ),
-    ),
-  )(
+  test.each(crossings.filter(([, , , live]) => live === isLive))(
     'keeps the deletion if the %s arrives first, the other is made %s, and the paste is in %s request',
     async (first, second, request) => {
       const [ann, ben] = await openTabs({ isLive })
@@ -170,21 +175,24 @@ describe.each([
     expect(await readOutcomes()).toEqual([moved(line), write(opening, parking, dogs, line, coat)])
   })
 
-  test.each(['Call Jo on Monday for directions.', '555 0100 is the number.', '&nbsp;'])(
-    'counts %j as new text once both deletions have reached the server',
-    async (text) => {
-      const [ann, ben] = await openTabs({ isLive, body: write(opening, '&nbsp;', line, coat) })
-      for (const tab of [ann, ben]) cut(tab, write('&nbsp;', line))
-      await sync(ann, ben)
-      let typed = coat
-      for (const word of `\n\n${text}`.split(/(?= )/)) {
-        type(ben, '', word, typed)
-        typed += word
-        await ben.sync()
-      }
-      expect(await readOutcomes()).toEqual([write(opening, coat, text)])
-    },
-  )
+  test.each(
+    staggered(Number(isLive), 2, [
+      'Call Jo on Monday for directions.',
+      '555 0100 is the number.',
+      '&nbsp;',
+    ]),
+  )('counts %j as new text once both deletions have reached the server', async (text) => {
+    const [ann, ben] = await openTabs({ isLive, body: write(opening, '&nbsp;', line, coat) })
+    for (const tab of [ann, ben]) cut(tab, write('&nbsp;', line))
+    await sync(ann, ben)
+    let typed = coat
+    for (const word of `\n\n${text}`.split(/(?= )/)) {
+      type(ben, '', word, typed)
+      typed += word
+      await ben.sync()
+    }
+    expect(await readOutcomes()).toEqual([write(opening, coat, text)])
+  })
 
   test('counts deleted words that are retyped in later requests as new text', async () => {
     const [ann, ben] = await openTabs({ isLive })
@@ -657,8 +665,8 @@ const histories = [
 ] as const
 
 test.each(
-  ['nobody', 'ann', 'ben'].flatMap((mover) =>
-    histories.flatMap((ways) =>
+  ['nobody', 'ann', 'ben'].flatMap((mover, row) =>
+    staggered(row, 3, histories).flatMap((ways) =>
       Array.from({ length: rounds(1, 8) }, (_, variant) => [...ways, mover, variant] as const),
     ),
   ),

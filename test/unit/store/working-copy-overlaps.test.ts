@@ -19,7 +19,7 @@ import {
 } from '../../support/editor-tabs.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { sideOn, sidesOn, type TimedSide } from '../../support/partitioned-blogs.ts'
-import { rounds } from '../../support/rounds.ts'
+import { rounds, staggered } from '../../support/rounds.ts'
 
 let blogs: TimedSide[]
 let a: TimedSide
@@ -86,10 +86,14 @@ const prices = [5, 6, 7].map(price).map(wrap)
 
 // The table in `edit-pairs.ts` has the ordinary edits.
 describe.each(ways)('edits made apart (%s)', (way) => {
-  test.each([
-    ['面包五元。', '面包七元。', '面包六元。'],
-    ['It is cold. Call Jo today.', 'It is cold.', 'It is cold. Call Joe today.'],
-  ])('of %j to %j and %j are an overlap with both versions', async (...texts) => {
+  const row = ways.indexOf(way)
+
+  test.each(
+    staggered(row, 2, [
+      ['面包五元。', '面包七元。', '面包六元。'],
+      ['It is cold. Call Jo today.', 'It is cold.', 'It is cold. Call Joe today.'],
+    ]),
+  )('of %j to %j and %j are an overlap with both versions', async (...texts) => {
     await editApart(way, texts.map(wrap))
     expect(await readVersions()).toEqual([texts.slice(1)])
     const overlap = await readOverlap()
@@ -113,15 +117,17 @@ describe.each(ways)('edits made apart (%s)', (way) => {
     expect(await readVersions()).toEqual([['Barley', 'Rye']])
   })
 
-  test.each([
-    ['Beat teh eggs.', 'Beat the eggs.', 'Beat the eggs.', 'Beat the eggs.'],
-    [
-      'Beat 2 eggs. Add milk.',
-      'Beat 3 eggs. Add milk.',
-      'Beat 2 eggs. Add salt.',
-      'Beat 3 eggs. Add salt.',
-    ],
-  ])('of %j to %j and %j merge into %j', async (...texts) => {
+  test.each(
+    staggered(row, 2, [
+      ['Beat teh eggs.', 'Beat the eggs.', 'Beat the eggs.', 'Beat the eggs.'],
+      [
+        'Beat 2 eggs. Add milk.',
+        'Beat 3 eggs. Add milk.',
+        'Beat 2 eggs. Add salt.',
+        'Beat 3 eggs. Add salt.',
+      ],
+    ]),
+  )('of %j to %j and %j merge into %j', async (...texts) => {
     await editApart(way, texts.map(wrap))
     expect(await readCopy(a, postId)).toMatchObject({
       values: { body: wrap(texts[3]) },
@@ -459,7 +465,7 @@ describe('an open overlap', () => {
   })
 })
 
-test.each(Array.from({ length: rounds(7, 200) }, (_, seed) => seed))(
+test.each(Array.from({ length: rounds(3, 200) }, (_, seed) => seed))(
   'three servers that join in any order agree, and offer exactly the prices that were typed (seed %i)',
   async (seed) => {
     const random = seededRandom(seed)

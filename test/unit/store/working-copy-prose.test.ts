@@ -16,7 +16,7 @@ import { sideOn, sidesOn } from '../../support/partitioned-blogs.ts'
 import { rounds } from '../../support/rounds.ts'
 
 const vocabulary = 'the the a of and to in is it river mill, old path. 水車 we'.split(' ')
-const seeds = Array.from({ length: rounds(8, 150) }, (_, seed) => seed)
+const seeds = Array.from({ length: rounds(3, 150) }, (_, seed) => seed)
 
 function createWriter(seed: number) {
   const random = seededRandom(seed)

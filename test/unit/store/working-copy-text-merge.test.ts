@@ -4,6 +4,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { mergeTexts } from '../../../src/store/working-copies/overlaps/merge-texts.ts'
+import { rounds } from '../../support/rounds.ts'
 
 function merge(base: string, ours: string, theirs: string) {
   const side = (body: string) => ({
@@ -55,6 +56,6 @@ test('a merge that repeats a shared insertion of three or more words reports an 
       const merged = text.match(/\w+/g)!
       expect(hasOverlap || new Set(merged).size === merged.length, text).toBe(true)
     }),
-    { seed: 1, numRuns: 300 },
+    { seed: 1, numRuns: rounds(80, 300) },
   )
 })

@@ -15,6 +15,7 @@ import {
 } from '../../support/editor-tabs.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { sideOn, type TimedSide } from '../../support/partitioned-blogs.ts'
+import { staggered } from '../../support/rounds.ts'
 
 let a: TimedSide
 beforeEach(async () => {
@@ -48,19 +49,30 @@ async function isAsked(tab: SyncClient): Promise<boolean> {
 
 const call = ' Call 555 0100.'
 
-describe.each(['before the save', 'after the save', 'after its import'])('deleted %s', (when) => {
-  test.each([
-    ['a sentence', 'body', wrap(call), undefined, wrap(''), undefined],
-    ['a paragraph', 'body', wrap('\n\nCall me.'), undefined, wrap(''), undefined],
-    ['the last line', 'body', `${wrap('')}\n\nCall me.`, undefined, wrap(''), undefined],
-    ['one of two sentences', 'body', wrap(`${call} Ask.`), undefined, wrap(' Ask.'), undefined],
-    ['a word', 'body', wrap(' Call 555 now.'), undefined, wrap(' Call now.'), undefined],
-    ['a new word', 'body', wrap('', 'Bring a hat.'), undefined, wrap(''), undefined],
-    ['text apart from an edit', 'body', wrap(call), wrap(call, 'Bye.'), wrap(''), wrap('', 'Bye.')],
-    ['a title', 'title', 'Fair with Bo', undefined, 'Fair', undefined],
-    ['a summary', 'summary', 'Fun with Bo', undefined, 'Fun', undefined],
-    ['a part of a summary', 'summary', 'Fun with Bo today', undefined, 'Fun today', undefined],
-  ] as const)('%s does not return', async (_, name, typed, saved, left, expected) => {
+const times = ['before the save', 'after the save', 'after its import']
+
+describe.each(times)('deleted %s', (when) => {
+  test.each(
+    staggered(times.indexOf(when), 3, [
+      ['a sentence', 'body', wrap(call), undefined, wrap(''), undefined],
+      ['a paragraph', 'body', wrap('\n\nCall me.'), undefined, wrap(''), undefined],
+      ['the last line', 'body', `${wrap('')}\n\nCall me.`, undefined, wrap(''), undefined],
+      ['one of two sentences', 'body', wrap(`${call} Ask.`), undefined, wrap(' Ask.'), undefined],
+      ['a word', 'body', wrap(' Call 555 now.'), undefined, wrap(' Call now.'), undefined],
+      ['a new word', 'body', wrap('', 'Bring a hat.'), undefined, wrap(''), undefined],
+      [
+        'text apart from an edit',
+        'body',
+        wrap(call),
+        wrap(call, 'Bye.'),
+        wrap(''),
+        wrap('', 'Bye.'),
+      ],
+      ['a title', 'title', 'Fair with Bo', undefined, 'Fair', undefined],
+      ['a summary', 'summary', 'Fun with Bo', undefined, 'Fun', undefined],
+      ['a part of a summary', 'summary', 'Fun with Bo today', undefined, 'Fun today', undefined],
+    ] as const),
+  )('%s does not return', async (_, name, typed, saved, left, expected) => {
     const post = await start()
     const tab = await openTab(a, postId, 'ann')
     await type(tab, name, typed)
@@ -96,7 +108,7 @@ test('deleted text right beside an edit of the program is a conflict', async () 
 const secret = ' Secret plan here.'
 const filler = Array.from({ length: 200 }, (_, at) => `Stall ${at} is here.`).join('\n\n')
 
-describe.each([
+const places = [
   ['a short body', 'body', 'First part stays.|', secret],
   ['two paragraphs', 'body', 'First part stays.|\n\nLast part.', secret],
   ['the middle of a line', 'body', 'First part stays.| Last part.', secret],
@@ -106,19 +118,24 @@ describe.each([
   ['a sentence', 'body', 'First part stays|.', ' with Secret plans'],
   ['a title', 'title', 'First part stays|', ' with Secret plans'],
   ['a title with sentences', 'title', 'First part stays.|', secret],
-] as const)('text deleted from %s', (_, name, template, typed) => {
+] as const
+
+describe.each(places)('text deleted from %s', (place, name, template, typed) => {
+  const row = places.findIndex(([each]) => each === place)
   const gap = name === 'title' ? ' ' : '\n\n'
-  test.each<[string, (text: string) => string]>([
-    ['adds a paragraph before', (text) => `Note from program.${gap}${text}`],
-    ['adds a paragraph after', (text) => `${text}${gap}Note from program.`],
-    ['adds both', (text) => `First Note.${gap}${text}${gap}Note is here.`],
-    ['adds words before', (text) => `Note: ${text}`],
-    ['adds words after', (text) => `${text} Note it`],
-    ['adds words on both sides', (text) => text.replace(typed, ` Note one.${typed} Note two.`)],
-    ['changes the first word', (text) => text.replace('First', 'Note')],
-    ['changes the nearest word', (text) => text.replace('stays', 'Note')],
-    ['rewrites the sentence', (text) => text.replace('First part stays', 'Note')],
-  ])('stays deleted or is a conflict if the program %s', async (_, edit) => {
+  test.each<[string, (text: string) => string]>(
+    staggered(row, 4, [
+      ['adds a paragraph before', (text) => `Note from program.${gap}${text}`],
+      ['adds a paragraph after', (text) => `${text}${gap}Note from program.`],
+      ['adds both', (text) => `First Note.${gap}${text}${gap}Note is here.`],
+      ['adds words before', (text) => `Note: ${text}`],
+      ['adds words after', (text) => `${text} Note it`],
+      ['adds words on both sides', (text) => text.replace(typed, ` Note one.${typed} Note two.`)],
+      ['changes the first word', (text) => text.replace('First', 'Note')],
+      ['changes the nearest word', (text) => text.replace('stays', 'Note')],
+      ['rewrites the sentence', (text) => text.replace('First part stays', 'Note')],
+    ]),
+  )('stays deleted or is a conflict if the program %s', async (_, edit) => {
     const [left, read] = [template.replace('|', ''), template.replace('|', typed)]
     const post = await createOn([a], { title: 'Fair', [name]: left, status: 'published' })
     const tab = await openTab(a, postId, 'ann')

@@ -1,6 +1,6 @@
 /** An author's Undo and Redo, while a co-author edits another paragraph and requests are delayed, lost or rerouted. */
 
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { DeduplicatingUndoManager } from '../../../src/web/browser/working-copy/undo.ts'
@@ -14,7 +14,7 @@ import {
 } from '../../support/editor-tabs.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { sidesOn } from '../../support/partitioned-blogs.ts'
-import { variants } from '../../support/rounds.ts'
+import { pairwise, variants } from '../../support/rounds.ts'
 
 const body = 'Call Jo on 555 0100 at the hall for tickets.\n\nDogs are welcome.\n\nBring a coat.'
 const offset = 'Call Jo'.length
@@ -100,16 +100,20 @@ async function run(names: readonly string[], plan: readonly string[]): Promise<v
   expect(overlaps).toEqual([])
 }
 
-describe.each([
-  ['delete, undo', deliveries],
-  ['paste, undo, paste', variants(3, deliveries)],
-  ['paste, undo, redo', variants(3, deliveries)],
-  ['delete, undo, delete', variants(3, deliveries)],
-  ['delete, delete, undo, undo', variants(2, deliveries.slice(0, 4))],
-])('%s', (sequence, choices) => {
-  const names = sequence.split(', ')
-  test.for(combine(choices, names.length - 1).map((plan) => plan.join('; ')))(
-    'gives the same text as without a co-author: %s',
-    (plan) => run(names, plan.split('; ')),
-  )
-})
+const listCases = (sequence: string, choices: readonly string[]) =>
+  combine(choices, sequence.split(', ').length - 1).map((plan) => ({ sequence, plan }))
+
+const threeEdits = ['paste, undo, paste', 'paste, undo, redo', 'delete, undo, delete'].flatMap(
+  (sequence) => listCases(sequence, variants(3, deliveries)),
+)
+const fourEdits = listCases('delete, delete, undo, undo', variants(2, deliveries.slice(0, 4)))
+
+test.each(
+  [
+    ...listCases('delete, undo', deliveries),
+    ...pairwise(threeEdits, ({ sequence, plan }) => [sequence, ...plan]),
+    ...pairwise(fourEdits, ({ plan }) => plan),
+  ].map(({ sequence, plan }) => [sequence, plan.join('; ')]),
+)('%s gives the same text as without a co-author: %s', (sequence, plan) =>
+  run(sequence.split(', '), plan.split('; ')),
+)

@@ -23,6 +23,7 @@ import {
   writerAt,
   type Writer,
 } from '../../../../../support/writers.ts'
+import { staggered } from '../../../../../support/rounds.ts'
 
 const wrap = (passage: string) =>
   ['Welcome aboard.', passage, 'See you soon.'].filter(Boolean).join('\n\n')
@@ -95,20 +96,26 @@ async function typeApart(texts: typeof edits, pressesUpdate: boolean): Promise<v
   a.clock.advance(60_000)
 }
 
-describe.each([
+const collisions = [
   ['saved', () => save(edits)],
   ['typed', () => typeApart(edits, false)],
   ['both typed and saved', () => typeApart(edits, true)],
-])('a conflict that is %s', (_, collide) => {
+] as const
+
+describe.each(collisions)('a conflict that is %s', (how, collide) => {
+  const row = collisions.findIndex(([each]) => each === how)
+
   beforeEach(async () => {
     await collide()
     await heal()
   })
 
-  test.each([
-    ['ann', ''],
-    ['ben', '/conflicts'],
-  ] as const)('is asked once, and keeps the other edits if %s is chosen', async (author, page) => {
+  test.each(
+    staggered(row, 2, [
+      ['ann', ''],
+      ['ben', '/conflicts'],
+    ] as const),
+  )('is asked once, and keeps the other edits if %s is chosen', async (author, page) => {
     const html = await load(page)
     expect(html.split('class="conflict"')).toHaveLength(2)
     expect(html).toContain('keeps the other author’s edits')
@@ -123,7 +130,7 @@ describe.each([
     expect(await readPost(a, postId)).toMatchObject({ body: results[author], conflicts: [] })
   })
 
-  test.each(authors)(
+  test.each(staggered(row + 1, 2, authors))(
     'keeps the other edits once if ann and %s are chosen concurrently',
     async (second) => {
       for (const [server, author] of ['ann', second].entries())

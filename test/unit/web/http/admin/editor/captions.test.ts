@@ -17,6 +17,7 @@ import { createOn, openTab, postId } from '../../../../../support/editor-tabs.ts
 import { fakeClock } from '../../../../../support/fake-clock.ts'
 import { sideOn } from '../../../../../support/partitioned-blogs.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+import { staggered } from '../../../../../support/rounds.ts'
 
 const open = (source: string | HeadlessEditor | Y.Doc) =>
   new HeadlessEditor(source, [mediaEditing, clipboard])
@@ -364,38 +365,52 @@ describe.each([
   'a server joins caption edits, of which tab %i makes the second %s its request',
   (late, when) => {
     const plain = titled('Hot dry kiln')
-    test.each<[string, string, Edit, Edit, RegExp]>([
-      ['two captions', bare, append(`${openCaption}A`), append(`${openCaption}B`), /^"(A B|B A)"$/],
-      [
-        'a caption and its prefix',
-        bare,
-        append(`${openCaption}A b`),
-        append(`${openCaption}A`),
-        /^"(A )?A b( A)?"$/,
-      ],
-      ['equal captions', bare, append(`${openCaption}A`), append(`${openCaption}A`), /^"A( A)?"$/],
-      [
-        'two bold words',
-        plain,
-        embolden('Hot'),
-        embolden('kiln'),
-        /^strong."Hot"., " dry ", strong."kiln".$/,
-      ],
-      [
-        'the same bold word',
-        plain,
-        embolden('kiln'),
-        embolden('kiln'),
-        /^"Hot dry ", strong."kiln".$/,
-      ],
-      [
-        'bold and a quotation',
-        plain,
-        embolden('Hot'),
-        append(' "a"'),
-        /^strong."Hot"., " dry kiln \\"a\\""$/,
-      ],
-    ])('%s', async (_, body, first, second, expected) => {
+    test.each<[string, string, Edit, Edit, RegExp]>(
+      staggered(late + Number(when === 'during'), 2, [
+        [
+          'two captions',
+          bare,
+          append(`${openCaption}A`),
+          append(`${openCaption}B`),
+          /^"(A B|B A)"$/,
+        ],
+        [
+          'a caption and its prefix',
+          bare,
+          append(`${openCaption}A b`),
+          append(`${openCaption}A`),
+          /^"(A )?A b( A)?"$/,
+        ],
+        [
+          'equal captions',
+          bare,
+          append(`${openCaption}A`),
+          append(`${openCaption}A`),
+          /^"A( A)?"$/,
+        ],
+        [
+          'two bold words',
+          plain,
+          embolden('Hot'),
+          embolden('kiln'),
+          /^strong."Hot"., " dry ", strong."kiln".$/,
+        ],
+        [
+          'the same bold word',
+          plain,
+          embolden('kiln'),
+          embolden('kiln'),
+          /^"Hot dry ", strong."kiln".$/,
+        ],
+        [
+          'bold and a quotation',
+          plain,
+          embolden('Hot'),
+          append(' "a"'),
+          /^strong."Hot"., " dry kiln \\"a\\""$/,
+        ],
+      ]),
+    )('%s', async (_, body, first, second, expected) => {
       const a = await sideOn(fakeClock())
       await createOn([a], { title: 'Kiln', body })
       const tabs = [await openTab(a, postId, 'ana'), await openTab(a, postId, 'ben')]
