@@ -13,10 +13,11 @@ const posts = Array.from({ length: 300 }, (_, n) =>
     shownFromMs: n % 10 === 0 ? undefined : n,
   }),
 )
+let savedOnce: Uint8Array | undefined
 const saved = (): Uint8Array => {
-  const bytes = createTestEngine(...posts).ask('save', { markMs: 77, isWhole: true })
-  expect(bytes).toBeInstanceOf(Uint8Array)
-  return bytes
+  savedOnce ??= createTestEngine(...posts).ask('save', { markMs: 77, isWhole: true })
+  expect(savedOnce).toBeInstanceOf(Uint8Array)
+  return savedOnce
 }
 
 describe('a search snapshot', () => {
@@ -80,7 +81,7 @@ describe('a search snapshot', () => {
   })
 
   test('is rejected if its format is newer', () => {
-    const bytes = saved()
+    const bytes = saved().slice()
     const view = new DataView(bytes.buffer)
     view.setUint32(8, 99, true)
     expect(createTestEngine().ask('load', { bytes }).unusable).toContain('format 99')

@@ -9,6 +9,7 @@ import {
 import { toPublicMarkdown } from '../../../../src/content/markdown/public-markdown.ts'
 import { removeHiddenParts } from '../../../../src/content/syntax/hidden-parts.ts'
 import { readableText } from '../../../../src/search/text/readable-text.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 const toPublic = (source: string): Promise<string> =>
   toPublicMarkdown(source, (text) => Promise.resolve(renderPost(text)))
@@ -213,7 +214,7 @@ test('the public Markdown of any post renders like its source, and has no hidden
       (blocks) => `${blocks.join('\n\n')}\n\n[used]: /used\n\n[^used]: Note\n\n[^inner]: SECRET\n`,
     )
   const render = (text: string): string => renderPostMarkdown(text).replace(/\s+/g, '')
-  const sources = await fc.sample(post, { seed: 1, numRuns: 200 })
+  const sources = await fc.sample(post, { seed: 1, numRuns: rounds(100, 200) })
   let fallbacks = 0
   for (const source of sources) {
     const body = await toPublic(source)

@@ -171,10 +171,10 @@ describe('sandbox errors use the Riak format', () => {
 
   test('a result over the size limit fails with too-large', () => {
     const chars = javascriptResultBytesMax
-    expect(error(`function () { return [new Array(${chars - 9}).join("x")] }`)).toMatchObject({
+    expect(error(`function () { return ["x".repeat(${chars - 10})] }`)).toMatchObject({
       kind: 'list',
     })
-    expect(error(`function () { return [new Array(${chars + 9}).join("x")] }`)).toMatchObject({
+    expect(error(`function () { return ["x".repeat(${chars + 8})] }`)).toMatchObject({
       fault: 'too-large',
     })
   })

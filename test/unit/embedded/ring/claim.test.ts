@@ -2,6 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { claim } from '../../../../src/embedded/ring/claim.ts'
 import { claimFresh } from '../../../support/fresh-ring.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 type Owners = readonly string[]
 
@@ -40,59 +41,30 @@ function* history(size: number, steps: readonly number[]) {
 const ringSizes = fc.constantFrom(8, 16, 32, 64, 128, 256)
 const anySteps = fc.array(fc.nat(999), { minLength: 1, maxLength: 12 })
 
-describe('claim under random joins and leaves (8 to 256 partitions, up to 10 members)', () => {
-  test('assigns every partition and balances the counts to within one', async () => {
-    await fc.assert(
-      fc.property(ringSizes, anySteps, (size, steps) => {
-        for (const { owners, members } of history(size, steps)) {
-          expect(owners).toHaveLength(size)
-          expect(owners.every((owner) => members.includes(owner))).toBe(true)
-          expect(spread(owners, members)).toBeLessThanOrEqual(1)
-        }
-      }),
-      { numRuns: 30 },
-    )
-  })
+test('claim keeps its invariants under random joins and leaves (8 to 256 partitions, up to 10 members)', async () => {
+  await fc.assert(
+    fc.property(ringSizes, anySteps, (size, steps) => {
+      for (const { isJoin, before, owners, members } of history(size, steps)) {
+        expect(owners).toHaveLength(size)
+        expect(owners.every((owner) => members.includes(owner))).toBe(true)
+        expect(spread(owners, members), 'the counts are balanced').toBeLessThanOrEqual(1)
 
-  test('gives any four consecutive partitions distinct owners with five or more members', async () => {
-    await fc.assert(
-      fc.property(ringSizes, anySteps, (size, steps) => {
-        for (const { owners, members } of history(size, steps)) {
-          if (members.length >= 5) expect(repeats(owners, 4)).toBe(0)
-          if (members.length === 4) expect(repeats(owners, 3)).toBe(0)
-          if (members.length === 3) expect(repeats(owners, 3)).toBeLessThanOrEqual(2)
-        }
-      }),
-      { numRuns: 30 },
-    )
-  })
+        if (members.length >= 5) expect(repeats(owners, 4)).toBe(0)
+        if (members.length === 4) expect(repeats(owners, 3)).toBe(0)
+        if (members.length === 3) expect(repeats(owners, 3)).toBeLessThanOrEqual(2)
 
-  test('moves only the share of the new member from the sixth member onwards', async () => {
-    await fc.assert(
-      fc.property(ringSizes, anySteps, (size, steps) => {
-        for (const { isJoin, before, owners, members } of history(size, steps)) {
-          if (!isJoin || members.length <= 5) continue
-          const share = countOwned(owners, members.at(-1) ?? '')
-          expect([Math.floor(size / members.length), Math.ceil(size / members.length)]).toContain(
-            share,
-          )
-          expect(movedFrom(before, owners)).toBe(share)
-        }
-      }),
-      { numRuns: 30 },
-    )
-  })
+        expect(claim({ owners, members }), 'a second claim changes nothing').toBe(owners)
 
-  test('is idempotent', async () => {
-    await fc.assert(
-      fc.property(ringSizes, anySteps, (size, steps) => {
-        for (const { owners, members } of history(size, steps)) {
-          expect(claim({ owners, members })).toBe(owners)
-        }
-      }),
-      { numRuns: 15 },
-    )
-  })
+        if (!isJoin || members.length <= 5) continue
+        const share = countOwned(owners, members.at(-1) ?? '')
+        expect([Math.floor(size / members.length), Math.ceil(size / members.length)]).toContain(
+          share,
+        )
+        expect(movedFrom(before, owners), 'only the share of the new member moves').toBe(share)
+      }
+    }),
+    { numRuns: rounds(30, 120) },
+  )
 })
 
 describe('claim with 64 partitions', () => {

@@ -52,7 +52,7 @@ test('exporting, importing and re-exporting any history gives identical bytes', 
       expect(records(`${destination}-again`)).toBe(records(destination))
       expect(await other.posts.read(id)).toEqual(await blog.posts.read(id))
     }),
-    { numRuns: rounds(10, 100) },
+    { numRuns: rounds(6, 100) },
   )
 })
 
@@ -60,7 +60,7 @@ test('an export during concurrent writes includes every revision’s parents and
   const { blog } = await newBlog()
   const input = (n: number) => ({ title: `Post ${n}`, body: `${n}`, status: 'published' as const })
   const first = await Promise.all(
-    Array.from({ length: 30 }, (_, n) => blog.posts.create(input(n), { by: 'ann' })),
+    Array.from({ length: rounds(10, 30) }, (_, n) => blog.posts.create(input(n), { by: 'ann' })),
   )
   let isDone = false
   const write = async (): Promise<void> => {

@@ -17,6 +17,7 @@ import { isFinding } from '../../../../src/import-export/import/text/notes.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, postAt, recordingListener, writeInto } from '../../../support/import-into.ts'
 import { realClock } from '../../../support/real-clock.ts'
+import { rounds } from '../../../support/rounds.ts'
 
 let root: string
 let blog: Blog
@@ -269,7 +270,7 @@ test('leaving out plain lines hides no lost word and changes no warning', async 
     ]
     expect(kinds(rest)).toEqual(kinds(text))
   })
-  await fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: rounds(150, 500) })
 })
 
 test('a dropped sentence is found although each of its words occurs elsewhere', () => {

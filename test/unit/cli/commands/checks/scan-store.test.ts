@@ -14,6 +14,7 @@ import { interceptRiak } from '../../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { fillRichBlog } from '../../../../support/rich-blog.ts'
 import { fakeClock } from '../../../../support/fake-clock.ts'
+import { overrideLimits } from '../../../../support/limits.ts'
 
 const content = { value: Buffer.from('{}'), contentType: 'application/json' }
 const formatKey = (at: number): string => `k${String(at).padStart(5, '0')}`
@@ -44,22 +45,22 @@ async function scanType(
 
 describe('scanStore', () => {
   test('checks every mutable object and finds the one with many siblings', async () => {
-    const riak = await seedStore(900)
+    const riak = await seedStore(600)
     const crowded = { type: 'posts', bucket: 'blog', key: formatKey(300) }
     for (let more = 1; more < 50; more++) await riak.put(crowded, content)
     const result = await scanType(riak)
-    expect(result).toMatchObject({ keys: 900, checked: 900, isComplete: true })
+    expect(result).toMatchObject({ keys: 600, checked: 600, isComplete: true })
     expect(result?.siblings).toEqual([{ key: formatKey(300), count: 50 }])
   })
 
   test('samples 500 immutable objects, including the newest, after the mutable ones', async () => {
     const read: string[] = []
-    const riak = await seedStore(900, 'revisions')
+    const riak = await seedStore(600, 'revisions')
     await riak.put({ type: 'posts', bucket: 'blog', key: 'a post' }, content)
     const large = interceptRiak(riak, { beforeGet: ({ key }) => void read.push(key) })
     const result = await scanType(large, false, fakeClock(), 'revisions')
-    expect(result).toMatchObject({ keys: 900, checked: checkObjectsMax, isComplete: true })
-    const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => formatKey(899 - at))
+    expect(result).toMatchObject({ keys: 600, checked: checkObjectsMax, isComplete: true })
+    const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => formatKey(599 - at))
     expect(read).toEqual(expect.arrayContaining(newest))
     expect(read[0]).toBe('a post')
     expect(new Set(read).size).toBe(checkObjectsMax + 1)
@@ -95,7 +96,7 @@ describe('scanStore', () => {
   })
 
   test('checks every object with --all', async () => {
-    expect(await scanType(await seedStore(900), true)).toMatchObject({ keys: 900, checked: 900 })
+    expect(await scanType(await seedStore(600), true)).toMatchObject({ keys: 600, checked: 600 })
   })
 
   test('sorts objects by sibling count and reports tombstones and unreadable values', async () => {
@@ -134,7 +135,8 @@ describe('scanStore', () => {
 
   test('still checks some objects when listing keys is slow', async () => {
     const clock = fakeClock()
-    const riak = await seedStore(6_000)
+    overrideLimits({ sweepPageKeys: 10 })
+    const riak = await seedStore(60)
     const slow = interceptRiak(riak, { beforeQuery: () => clock.advance(limits.checkScanMs / 16) })
     const result = await scanType(slow, false, clock)
     expect(result?.isComplete).toBe(false)

@@ -23,6 +23,7 @@ import {
   writeInto,
 } from '../../../../support/import-into.ts'
 import { openWxr } from '../../../../../src/import-export/import/wordpress/wxr-source.ts'
+import { rounds } from '../../../../support/rounds.ts'
 
 let root: string
 let blog: Blog
@@ -425,7 +426,7 @@ describe('Disqus export parsing', () => {
         )
         expect(await runImport(source)).toMatch(/failed 0$/)
       }),
-      { numRuns: 40 },
+      { numRuns: rounds(12, 40) },
     )
   })
 })

@@ -10,6 +10,7 @@ import { sanitize } from '../../../../../src/content/markdown/sanitize.ts'
 import { htmlToMarkdown } from '../../../../../src/import-export/import/html/html-to-markdown.ts'
 import { block, line } from '../../../../support/html-arbitraries.ts'
 import { extractVisibleText } from '../../../../support/visible-text.ts'
+import { rounds } from '../../../../support/rounds.ts'
 
 const originalText = (html: string): string => extractVisibleText(sanitize(html, 'post'))
 const convertedText = (html: string): string =>
@@ -57,7 +58,7 @@ describe('HTML to Markdown round trip', () => {
       fc.property(line, (html) => {
         expect(convertedText(html)).toBe(originalText(html))
       }),
-      { numRuns: 300 },
+      { numRuns: rounds(100, 300) },
     )
   })
 
@@ -86,7 +87,7 @@ describe('HTML to Markdown round trip', () => {
         const markdown = htmlToMarkdown(html, 'comment') ?? ''
         expect(extractVisibleText(renderCommentMarkdown(markdown))).toBe(originalText(html))
       }),
-      { numRuns: 300 },
+      { numRuns: rounds(100, 300) },
     )
   })
 
@@ -96,7 +97,7 @@ describe('HTML to Markdown round trip', () => {
         const html = blocks.join('\n')
         expect(convertedText(html)).toBe(originalText(html))
       }),
-      { numRuns: 300 },
+      { numRuns: rounds(100, 300) },
     )
   })
 })

@@ -13,8 +13,9 @@ import {
   isExactly,
   isTruthy,
 } from '../../../../../src/import-export/import/sites/scripts/script-values.ts'
+import { rounds } from '../../../../support/rounds.ts'
 
-const runs = { seed: 1, numRuns: 400 }
+const runs = { seed: 1, numRuns: rounds(150, 400) }
 const parseBody = (body: string) =>
   parseScript({ path: 'a.ts', text: `export default (input) => { ${body} }` })
 

@@ -10,6 +10,8 @@ import { recordingListener, importFrom } from '../../../../support/import-into.t
 import { wordpressExport } from '../../../../support/large-blog.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { freshFolder } from '../../../../support/program.ts'
+import { overrideLimits } from '../../../../support/limits.ts'
+import { rounds } from '../../../../support/rounds.ts'
 
 const comment = (id: number): string =>
   `<wp:comment><wp:comment_id>${id}</wp:comment_id><wp:comment_author>Bo</wp:comment_author>
@@ -34,11 +36,13 @@ async function itemsWith(comments: number, charsMax?: number): Promise<readonly 
   return found
 }
 
-test('reads all 100,000 comments of a post, without user agents', async () => {
-  const [pears, plums] = await itemsWith(100_000)
-  expect(pears?.comments).toHaveLength(100_000)
+test('reads all comments of a post, without user agents, beyond the size limit of the post', async () => {
+  const count = rounds(3_000, 100_000)
+  overrideLimits({ wxrItemCharsMax: (count * comment(1).length) / 2 })
+  const [pears, plums] = await itemsWith(count)
+  expect(pears?.comments).toHaveLength(count)
   expect(Object.values(pears?.comments.at(-1) ?? {}).filter(Boolean)).toEqual([
-    '100000',
+    String(count),
     'Bo',
     'So true. '.repeat(20),
   ])
