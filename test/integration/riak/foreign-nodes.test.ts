@@ -3,7 +3,8 @@
  * restarts under its old name as a single-node cluster. It accepts writes, which are lost when it is replaced.
  */
 import { describe, expect, test } from 'vitest'
-import { connect, stub, type LogLine } from '../../support/riak-client.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { advanceUntil, connect, stub, timed, type LogLine } from '../../support/riak-client.ts'
 import type { StubRiak } from '../../support/stub-riak.ts'
 import { until } from '../../support/program.ts'
 
@@ -149,31 +150,30 @@ describe('foreign node detection', () => {
   test('sends no write to a restarted node while the others are too busy to compare rings', async () => {
     const one = setIdentity(await stub(), 'd1', allMembers)
     const two = setIdentity(await stub(), 'd2', allMembers)
-    const riak = await connect([one.address, two.address], { home })
+    const clock = fakeClock()
+    const riak = await connect([one.address, two.address], { home, clock })
     await two.close()
-    await until('the node is marked down', 5_000, () => riak.health().up === 1)
+    await advanceUntil(clock, 5_000, () => riak.health().up === 1)
     one.on('RpbGetServerInfoReq', () => undefined)
     const restarted = setIdentity(await stub(two.port), 'd2', 'd2')
-    await until('the node is probed several times', 20_000, async () => {
-      await riak.put(at, content)
-      return restarted.received('RpbGetServerInfoReq') > 2
-    })
+    while (restarted.received('RpbGetServerInfoReq') <= 2) {
+      expect(clock.monotonicMs(), 'the node is probed several times').toBeLessThan(25_000)
+      await timed(clock, () => riak.put(at, content))
+      clock.advance(25)
+    }
     expect(countPuts(restarted)).toBe(0)
   })
 
   test('keeps excluding a foreign node when all other nodes are down', async () => {
     const one = setIdentity(await stub(), 'd1', allMembers)
     const two = setIdentity(await stub(), 'd2', 'd2')
-    const riak = await connect([one.address, two.address], { home })
+    const clock = fakeClock()
+    const riak = await connect([one.address, two.address], { home, clock })
     const probeCount = two.received('RpbGetServerInfoReq')
-    await until(
-      'the node is probed twice more',
-      10_000,
-      () => two.received('RpbGetServerInfoReq') > probeCount + 1,
-    )
+    await advanceUntil(clock, 10_000, () => two.received('RpbGetServerInfoReq') > probeCount + 1)
     await one.close()
-    await until('no node is up', 5_000, () => riak.health().up === 0)
-    await expect(riak.put(at, content)).rejects.toMatchObject({
+    await advanceUntil(clock, 5_000, () => riak.health().up === 0)
+    await expect(timed(clock, () => riak.put(at, content))).rejects.toMatchObject({
       code: 'BLOG_UNAVAILABLE',
       outcome: 'definite',
     })
@@ -310,19 +310,14 @@ describe('a cluster member', () => {
     const one = setIdentity(await stub(), 'd1', 'd1 d2')
     const two = setIdentity(await stub(), 'd2', 'd1 d2')
     const lines: LogLine[] = []
-    const riak = await connect([one.address, two.address], { home, lines })
+    const clock = fakeClock()
+    const riak = await connect([one.address, two.address], { home, lines, clock })
     const probeCount = two.received('RpbGetBucketKeyPreflistReq')
     setIdentity(one, 'd1', 'd1')
-    await until('the differing rings are compared', 10_000, () => {
-      return two.received('RpbGetBucketKeyPreflistReq') > probeCount
-    })
+    await advanceUntil(clock, 10_000, () => two.received('RpbGetBucketKeyPreflistReq') > probeCount)
     setIdentity(two, 'd2', 'd1')
     const serial = two.received('RpbGetServerInfoReq')
-    await until(
-      'the nodes are probed again',
-      10_000,
-      () => two.received('RpbGetServerInfoReq') > serial + 1,
-    )
+    await advanceUntil(clock, 10_000, () => two.received('RpbGetServerInfoReq') > serial + 1)
     expect(riak.health().up).toBe(2)
     expect(lines.filter(({ level }) => level === 'warn')).toEqual([])
   })

@@ -3,40 +3,13 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Clock } from '../../../src/common/ports.ts'
-import { systemClock } from '../../../src/common/adapters/system-clock.ts'
-import { connect } from '../../support/riak-client.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { advanceUntil, connect, timed } from '../../support/riak-client.ts'
 import { openStubRiak, type StubRiak } from '../../support/stub-riak.ts'
 
 const at = { type: 'posts', bucket: 'blog', key: 'k' }
 const content = { value: new Uint8Array(10_000), contentType: 'text/plain' }
 const nodeCount = 3
-
-/** Wraps the system clock to count pending timers. */
-function countingClock(): { readonly clock: Clock; readonly pending: () => number } {
-  const real = systemClock()
-  let pending = 0
-  const after: Clock['after'] = (delayMs, task) => {
-    let waits = true
-    pending++
-    const end = (): boolean => {
-      const waited = waits
-      if (waits) pending--
-      waits = false
-      return waited
-    }
-    const timer = real.after(delayMs, () => {
-      end()
-      task()
-    })
-    return {
-      cancel: () => {
-        if (end()) timer.cancel()
-      },
-    }
-  }
-  return { clock: { ...real, after }, pending: () => pending }
-}
 
 /** Returns the heap usage in bytes after garbage collection. */
 function heapBytes(): number {
@@ -52,7 +25,7 @@ function countSockets(): number {
 }
 
 test('repeated outages leak no timers, sockets or memory, and the first call after each succeeds', async () => {
-  const { clock, pending } = countingClock()
+  const clock = fakeClock()
   let nodes: readonly StubRiak[] = []
   const open = async (ports: readonly number[]): Promise<void> => {
     nodes = await Promise.all(ports.map((port) => openStubRiak(port)))
@@ -74,16 +47,16 @@ test('repeated outages leak no timers, sockets or memory, and the first call aft
       ignoreFailure(n % 2 === 0 ? kv.get(at) : kv.put(at, content, { isRepeatable: n % 3 === 0 })),
     )
     await close()
-    await expect.poll(() => kv.health().up, { timeout: 20_000, interval: 2 }).toBe(0)
+    await advanceUntil(clock, 20_000, () => kv.health().up === 0)
     calls.push(ignoreFailure(kv.get(at)))
     await open(ports)
-    await Promise.all(calls)
-    await expect.poll(() => kv.health().up, { timeout: 20_000, interval: 2 }).toBe(nodeCount)
+    await timed(clock, () => Promise.all(calls))
+    await advanceUntil(clock, 20_000, () => kv.health().up === nodeCount)
     expect(await kv.get(at)).toBeUndefined()
   }
   const waitUntilIdle = async (): Promise<void> => {
     // Allow one timer per connection, plus the health check and overdue request timers.
-    await expect.poll(pending, { timeout: 20_000 }).toBeLessThanOrEqual(nodeCount + 4)
+    await advanceUntil(clock, 20_000, () => clock.pending <= nodeCount + 4)
   }
   for (let n = 0; n < 40; n++) await round()
   await waitUntilIdle()
@@ -94,7 +67,7 @@ test('repeated outages leak no timers, sockets or memory, and the first call aft
   // Connections from the last burst stay open for 30 s.
   expect(countSockets() - before.sockets).toBeLessThan(2 * 10 * nodeCount)
   await kv.stop()
-  expect(pending()).toBe(0)
+  expect(clock.pending).toBe(0)
   await expect
     .poll(() => nodes.reduce((sum, node) => sum + node.openConnections(), 0), { timeout: 20_000 })
     .toBe(0)
