@@ -19,6 +19,7 @@ import { SyncClient } from '../../src/common/collaboration/client.ts'
 import type { SyncResponse, SyncState } from '../../src/common/collaboration/protocol.ts'
 import { unescapeHtml } from '../../src/common/encoding/text.ts'
 import { pageKeys } from '../../src/riak/index-pages.ts'
+import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
 import { callApi, createToken, readForm, readText } from '../support/accounts-site.ts'
 import { crawlBlog } from '../support/crawl-blog.ts'
 import { importInto, writeInto } from '../support/import-into.ts'
@@ -192,7 +193,11 @@ test('erasing a user with her posts leaves only what the manual lists', async ()
   const ignore = (): void => undefined
   const request = {
     environment: readEnvironment({ RINGPOST_DATA: data }),
-    machine: systemMachine('error'),
+    machine: {
+      ...systemMachine('error'),
+      passwords: cheapPasswords(),
+      checkPasswordStrength: () => Promise.resolve(undefined),
+    },
     terminal: { print: ignore, printStderr: ignore, prompt: ignore, isInteractive: false },
     program: 'ringpost erase',
   }

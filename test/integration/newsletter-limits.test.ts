@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { openBulkMailer } from '../../src/deliveries/mail/mailer.ts'
 import { openNewsletterLab } from '../support/newsletter-lab.ts'
+import { rounds } from '../support/rounds.ts'
 
 type Stage = 'MAIL' | 'RCPT' | 'DATA' | 'message'
 
@@ -86,18 +87,20 @@ test.each<[Stage, string, number]>([
   expect(probes).toBe(3)
 })
 
-test('delivers to 130 subscribers in 13 hours at 10 emails an hour', async () => {
+const hours = rounds(4, 13)
+
+test(`delivers to ${10 * hours} subscribers in ${hours} hours at 10 emails an hour`, async () => {
   let [attempts, quota] = [0, 0]
-  const { lab, expectAllDeliveredOnce } = await start(130, 'RCPT', () => {
+  const { lab, expectAllDeliveredOnce } = await start(10 * hours, 'RCPT', () => {
     attempts += 1
     return quota-- > 0 ? undefined : `451 4.7.1 Ratelimit q${attempts} exceeded`
   })
-  for (let hour = 0; hour < 13; hour++) {
+  for (let hour = 0; hour < hours; hour++) {
     quota = 10
     await lab.run(12)
   }
   await expectAllDeliveredOnce()
-  expect(attempts).toBeLessThan(300)
+  expect(attempts).toBeLessThan(23 * hours)
 })
 
 test.each([3, 1])('adapts to a limit of %i connections', async (limit) => {

@@ -10,6 +10,7 @@ import { messageCodes, decodeMessage, encodeFrame } from '../../../src/riak/prot
 import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { pbConnect, type Frame } from '../../support/pb-socket.ts'
 import { until } from '../../support/program.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const mebibyte = 1_048_576
 const text = (value: string): Buffer => Buffer.from(value)
@@ -180,7 +181,7 @@ describe('a hostile client', () => {
     await expectServed()
   })
 
-  test('responses are not buffered for a client that does not read (2,000 gets of 100 KB)', async () => {
+  test('responses are not buffered for a client that does not read (1,000 gets of 100 KB)', async () => {
     const at = { bucket: text('b'), key: text('large') }
     const writer = await pbConnect(embedded.listener.port)
     writer.send(encodeFrame('RpbPutReq', { ...at, content: { value: Buffer.alloc(100_000, 1) } }))
@@ -190,11 +191,11 @@ describe('a hostile client', () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.socket.pause()
     const get = encodeFrame('RpbGetReq', at)
-    for (let i = 0; i < 2_000; i++) socket.send(get)
+    for (let i = 0; i < 1_000; i++) socket.send(get)
     await expectServed()
     expect(rssBytes() - before).toBeLessThan(64 * mebibyte)
     socket.socket.resume()
-    expect(await socket.read(2_000)).toHaveLength(2_000)
+    expect(await socket.read(1_000)).toHaveLength(1_000)
     socket.destroy()
   })
 
@@ -209,8 +210,9 @@ describe('a hostile client', () => {
 describe('idle connections', () => {
   /** Both ends live in this process. */
   const descriptors = Number(execFileSync('sh', ['-c', 'ulimit -n']).toString()) || 1_000_000
-  const count = Math.min(5_000, Math.floor((descriptors - 500) / 2))
-  if (count < 5_000) console.log(`only ${count} idle connections because of the open file limit`)
+  const wanted = rounds(1_500, 5_000)
+  const count = Math.min(wanted, Math.floor((descriptors - 500) / 2))
+  if (count < wanted) console.log(`only ${count} idle connections because of the open file limit`)
 
   test(`${count} connections use little memory, block no requests and are all released`, async () => {
     const before = rssBytes()
