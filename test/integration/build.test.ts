@@ -26,6 +26,8 @@ describe('build.js', () => {
     const env = { PATH: process.env['PATH'] ?? '', npm_config_cache: join(path, 'cache') }
     return spawnSync('npx', ['ringpost'], { cwd: checkout, encoding: 'utf8', env })
   }
+  const runBuilt = (): string =>
+    spawnSync(process.execPath, ['bin/ringpost.js'], { cwd: checkout, encoding: 'utf8' }).stdout
 
   beforeAll(() => {
     mkdirSync(join(checkout, 'src'), { recursive: true })
@@ -46,7 +48,8 @@ describe('build.js', () => {
   })
 
   test('a rebuild replaces the output without ever removing the entry point', async () => {
-    writeMain('third')
+    writeFileSync(join(checkout, 'src/part.ts'), `process.stdout.write('third\\n')\n`)
+    writeFileSync(join(checkout, 'src/main.ts'), `await import('./part.js')\n`)
     const staleFile = join(checkout, 'dist/src/gone.js')
     writeFileSync(staleFile, '')
     const building = spawn(process.execPath, ['build.js'], { cwd: checkout, stdio: 'inherit' })
@@ -59,28 +62,23 @@ describe('build.js', () => {
     expect(await ended).toEqual([0, null])
     expect(missing).toBe(0)
     expect(existsSync(staleFile)).toBe(false)
-    expect(npx().stdout).toBe('third\n')
+    expect(runBuilt()).toBe('third\n')
     expect(readdirSync(checkout).filter((name) => name.startsWith('.dist'))).toEqual([])
   })
 
   test('the same sources produce the same file names', () => {
-    writeFileSync(join(checkout, 'src/part.ts'), `process.stdout.write('part\\n')\n`)
-    writeFileSync(join(checkout, 'src/main.ts'), `await import('./part.js')\n`)
     const names = () => readdirSync(join(checkout, 'dist/program')).toSorted()
-    build()
     const first = names()
     expect(first.some((name) => name.startsWith('part-'))).toBe(true)
     build()
     expect(names()).toEqual(first)
-    writeMain('third')
-    build()
   })
 
   test('a failed build leaves the previous output in place', () => {
     writeFileSync(join(checkout, 'src/main.ts'), 'const wrong: number = "text"\n')
     const { status } = spawnSync(process.execPath, ['build.js'], { cwd: checkout })
     expect(status).not.toBe(0)
-    expect(npx().stdout).toBe('third\n')
+    expect(runBuilt()).toBe('third\n')
   })
 
   test('an install builds the code and its declarations without checking types', () => {

@@ -16,7 +16,9 @@ const read = (path: string): string => readFileSync(path, 'utf8')
 async function promtool({ skip }: TestContext, ...args: string[]): Promise<string> {
   const isMissing = spawnSync('promtool', ['--version']).error !== undefined
   skip(isMissing && process.env['CI'] === undefined, 'promtool is not installed')
-  return (await promisify(execFile)('promtool', args)).stdout
+  // With its small heap, Go would spend much of the time collecting garbage.
+  const env = { ...process.env, GOGC: '1000', GOMAXPROCS: '1' }
+  return (await promisify(execFile)('promtool', args, { env })).stdout
 }
 
 test('the alert rules pass their promtool tests', async (context) => {

@@ -15,15 +15,22 @@ const sources = [
   './erlang/run_jobs.erl',
 ].map((path) => fileURLToPath(new URL(path, import.meta.url)))
 
+/** One scheduler that does not spin while it waits. */
+const env = { ...process.env, ERL_AFLAGS: '+S 1 +sbwt none +sbwtdcpu none +sbwtdio none' }
+
 /** Why Erlang tests must be skipped, or undefined if they can run. */
 export const whyNoErlang: string | undefined = findMissingDependency()
 
 function findMissingDependency(): string | undefined {
   const needed =
     'io:format("~p", [[M || M <- [mochijson2, crypto], code:which(M) =:= non_existing]]), halt().'
-  const probe = spawnSync('erl', ['-noshell', '-noinput', '-eval', needed], { encoding: 'utf8' })
+  const probe = spawnSync('erl', ['-noshell', '-noinput', '-eval', needed], {
+    encoding: 'utf8',
+    env,
+  })
   if (probe.error !== undefined) return 'no Erlang on this machine (erlang-base)'
-  if (spawnSync('erlc', ['-h']).error !== undefined) return 'no erlc on this machine (erlang-base)'
+  if (spawnSync('erlc', ['-h'], { env }).error !== undefined)
+    return 'no erlc on this machine (erlang-base)'
   if (probe.stdout === '[]') return undefined
   return `Erlang lacks ${probe.stdout} (erlang-mochiweb, erlang-crypto)`
 }
@@ -45,15 +52,19 @@ export interface ErlangJobs {
 /** @throws on any compiler error or warning. */
 export function compileErlang(): ErlangJobs {
   const folder = mkdtempSync(join(tmpdir(), 'ringpost-erlang-'))
-  execFileSync('erlc', ['-Wall', '-Werror', '-o', folder, ...sources])
+  execFileSync('erlc', ['-Wall', '-Werror', '-o', folder, ...sources], { env })
   return {
     ask: (calls) => {
       const [inputFile, outputFile] = [join(folder, 'asked'), join(folder, 'answered')]
       writeFileSync(inputFile, calls.map((call) => `${encodeCall(call)}\n`).join(''))
-      execFileSync('erl', [
-        ...['-noshell', '-noinput', '-pa', folder],
-        ...['-run', 'run_jobs', 'main', inputFile, outputFile],
-      ])
+      execFileSync(
+        'erl',
+        [
+          ...['-noshell', '-noinput', '-pa', folder],
+          ...['-run', 'run_jobs', 'main', inputFile, outputFile],
+        ],
+        { env },
+      )
       const lines = readFileSync(outputFile, 'utf8').trimEnd().split('\n')
       return lines.map((line) => JSON.parse(line) as JsonValue)
     },
