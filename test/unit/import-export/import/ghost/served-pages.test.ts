@@ -1,11 +1,13 @@
-/** Runs `ringpost import` on Ghost exports, as JSON and as a zip with images, and checks the served pages. */
+/** Imports Ghost exports, as JSON and as a zip with images, and checks the served pages. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { ZipFile } from 'yazl'
-import { runToEnd, serve, stage } from '../support/program.ts'
-import { variants } from '../support/rounds.ts'
+import { importInto } from '../../../../support/import-into.ts'
+import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
+import { freshFolder } from '../../../../support/program.ts'
+import { createBlogServer } from '../../../../support/writers.ts'
 
 const imageBytes = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
@@ -63,28 +65,31 @@ function buildExport(version: number): string {
   return JSON.stringify({ db: [{ meta: { exported_on: 1, version: `${version}.2.0` }, data }] })
 }
 
-describe.each(variants(1, [6, 5, 4]))('Ghost %i import', (version) => {
-  const { path, env, remember } = stage('ghost')
-
+describe.each([6, 5, 4])('Ghost %i import', (version) => {
   test('imports JSON, then a zip with images, and makes members-only posts drafts', async () => {
-    const json = join(path(), 'old.ghost.2024-05-01.json')
+    const { path, remove } = freshFolder('ghost')
+    onTestFinished(remove)
+    const blog = await blogOn(memoryRiak())
+    const json = join(path, 'old.ghost.2024-05-01.json')
     writeFileSync(json, buildExport(version))
-    const jsonImport = await runToEnd(['import', json], env())
-    expect(jsonImport.stdout, jsonImport.output).toBe(
-      'created 5, updated 0, unchanged 0, failed 0\n',
+    const notes: string[] = []
+    expect(await importInto(blog, json, notes)).toBe('created 5, updated 0, unchanged 0, failed 0')
+    expect(notes.filter((kind) => kind === 'members-only posts, imported as drafts')).toHaveLength(
+      2,
     )
-    expect(jsonImport.output).toContain('members-only posts, imported as drafts: 2')
 
     const zip = new ZipFile()
     zip.addBuffer(Buffer.from(buildExport(version)), 'old.ghost.2024-05-01.json')
     zip.addBuffer(imageBytes, 'content/images/2023/05/map.png')
     zip.end()
-    writeFileSync(join(path(), 'old.zip'), await buffer(zip.outputStream))
-    const zipImport = await runToEnd(['import', join(path(), 'old.zip')], env())
-    expect(zipImport.stdout, zipImport.output).toBe('created 0, updated 5, unchanged 0, failed 0\n')
+    writeFileSync(join(path, 'old.zip'), await buffer(zip.outputStream))
+    expect(await importInto(blog, join(path, 'old.zip'))).toBe(
+      'created 0, updated 5, unchanged 0, failed 0',
+    )
 
-    const { url } = remember(await serve(env()))
-    const get = (urlPath: string): Promise<Response> => fetch(url + urlPath, { redirect: 'manual' })
+    const server = createBlogServer(blog)
+    onTestFinished(() => server.close())
+    const get = async (urlPath: string): Promise<Response> => server.request(urlPath)
     const page = await (await get('/posts/post-1')).text()
     expect(page).toContain('Words of 1.')
     expect(page).toContain('Ann')
@@ -96,5 +101,5 @@ describe.each(variants(1, [6, 5, 4]))('Ghost %i import', (version) => {
     for (const hidden of ['/posts/post-2', '/posts/post-3', '/posts/post-5']) {
       expect((await get(hidden)).status, hidden).toBe(404)
     }
-  }, 200_000)
+  })
 })
