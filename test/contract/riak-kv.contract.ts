@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { describeBuckets } from './riak-kv.buckets.ts'
 import { describeIndexes } from './riak-kv.indexes.ts'
 import { describeJobs } from './riak-kv.jobs.ts'
-import { describeObjects } from './riak-kv.objects.ts'
+import { describeObjects, describeReaping } from './riak-kv.objects.ts'
 import type { Backend, Suite } from './suite.ts'
 
 export function riakKvContract(backend: Backend): void {
@@ -38,6 +38,7 @@ export function riakKvContract(backend: Backend): void {
     describeBuckets(suite)
     describeJobs(suite)
     describeCalls(suite, backend)
+    describeReaping(suite)
   })
 }
 

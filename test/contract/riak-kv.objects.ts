@@ -1,6 +1,6 @@
 /** Contract: puts, gets, siblings and deletes. */
 
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { causalContext } from '../../src/riak/client/requests.ts'
 import type { Location } from '../../src/common/cluster/location.ts'
 import { limits } from '../../src/common/limits.ts'
@@ -145,7 +145,8 @@ export function describeObjects(suite: Suite): void {
       const kv = suite.kv()
       for (const length of [256, limits.objectBytesMax]) {
         const at = fresh()
-        const value = Uint8Array.from({ length }, (_, i) => (i * 7 + (i >> 8)) & 0xff)
+        const value = new Uint8Array(length)
+        for (let i = 0; i < length; i++) value[i] = i * 7 + (i >> 8)
         await kv.put(at, { value, contentType: 'application/octet-stream' })
         const found = await kv.get(at)
         expect(Buffer.compare(found!.siblings[0]!.value, value)).toBe(0)
@@ -346,22 +347,28 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
     test('deleting a missing key succeeds', async () => {
       await suite.kv().delete(fresh())
     })
-
-    suite.testIfSupported(
-      'reaping',
-      'a tombstone is reaped after delete_mode and does not become a sibling',
-      async () => {
-        const kv = suite.kv()
-        const at = fresh()
-        await kv.put(at, text('a'))
-        await kv.delete(at)
-        await expect.poll(() => kv.get(at), { timeout: 40_000, interval: 200 }).toBeUndefined()
-        await kv.put(at, text('b'))
-        const found = await kv.get(at)
-        expect(found!.siblings).toHaveLength(1)
-        expect(values(found)).toEqual(['b'])
-      },
-      50_000,
-    )
   })
+}
+
+/** Deletes its object before the enclosing suite runs, so that the other tests fill the wait. Call it last. */
+export function describeReaping(suite: Suite): void {
+  const at: Location = { type: 'posts', bucket: suite.freshBucket(), key: 'k' }
+  beforeAll(async () => {
+    await suite.kv().put(at, text('a'))
+    await suite.kv().delete(at)
+  })
+
+  suite.testIfSupported(
+    'reaping',
+    'a tombstone is reaped after delete_mode and does not become a sibling',
+    async () => {
+      const kv = suite.kv()
+      await expect.poll(() => kv.get(at), { timeout: 40_000, interval: 200 }).toBeUndefined()
+      await kv.put(at, text('b'))
+      const found = await kv.get(at)
+      expect(found!.siblings).toHaveLength(1)
+      expect(values(found)).toEqual(['b'])
+    },
+    50_000,
+  )
 }
