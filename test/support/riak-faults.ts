@@ -4,7 +4,7 @@
  * @example kv.faults.inject({ call: 'put', type: 'slugs' }, { kind: 'lose-answer' })
  */
 
-import type { StoreError } from '../../src/common/errors.ts'
+import { OperationError, type StoreError } from '../../src/common/errors.ts'
 import type { CallKind } from '../../src/riak/riak-kv.ts'
 
 export type Fault =
@@ -61,6 +61,12 @@ export class RiakFaults {
   /** The next call of this kind fails; short for `inject({ call }, { kind: 'fail', error })`. */
   failNext(call: CallKind, error: StoreError): void {
     this.inject({ call }, { kind: 'fail', error })
+  }
+
+  /** Calls of these kinds fail with `BLOG_UNAVAILABLE` until `clear`, although the client reports its nodes as up. */
+  makeUnavailable(...calls: readonly CallKind[]): void {
+    const error = new OperationError('BLOG_UNAVAILABLE', 'no node is reachable')
+    for (const call of calls) this.fail({ call }, error)
   }
 
   /** Removes all faults. */

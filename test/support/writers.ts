@@ -1,6 +1,6 @@
 /** Signed-in authors on a real store, each with a separate browser session without JavaScript. */
 
-import { createApp } from '../../src/web/http/app.tsx'
+import { createApp, type AppDeps } from '../../src/web/http/app.tsx'
 import type { Blog, Role } from '../../src/store/blog/blog.ts'
 import { unescapeHtml } from '../../src/common/encoding/text.ts'
 import { recordingLog } from './open-blog.ts'
@@ -18,9 +18,13 @@ export interface Writer {
 
 export type Server = ReturnType<typeof createApp>
 
-export function createBlogServer(blog: Blog, publicUrl = 'https://blog.example'): Server {
+export function createBlogServer(
+  blog: Blog,
+  publicUrl = 'https://blog.example',
+  deps: Partial<AppDeps> = {},
+): Server {
   const config = { publicUrl, trustProxy: 0, secret: 'a secret of tests' }
-  return createApp({ blog, clock: realClock(), log: recordingLog(), config })
+  return createApp({ blog, clock: realClock(), log: recordingLog(), config, ...deps })
 }
 
 export async function writerAt(

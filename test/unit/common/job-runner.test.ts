@@ -11,27 +11,30 @@ import {
 } from '../../../src/common/jobs/job-runner.ts'
 import { jobTable, type JobName } from '../../../src/common/jobs/job-table.ts'
 import { limits } from '../../../src/common/limits.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
-import { blogOn, recordingLog } from '../../support/open-blog.ts'
-import { ServerGroup } from '../../support/server-group.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node is reachable')
 const takeoverMs = jobTable['send-webhook'].lease.takeoverMs ?? NaN
 
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 beforeEach(() => {
-  group = new ServerGroup()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
 })
 
 async function openServer(name: JobName, run?: JobDefinition['run'], centre?: string) {
   const network = { isDown: false }
-  const riak = interceptRiak(group.riak, {
+  const client = interceptRiak(riak, {
     beforeGet() {
       if (network.isDown) throw outage
     },
   })
   const log = recordingLog()
-  const { jobRunner } = await blogOn(riak, { clock: group.clock, log, ...(centre && { centre }) })
+  const { jobRunner } = await blogOn(client, { clock, log, ...(centre && { centre }) })
   const runs: JobRun[] = []
   const job = jobRunner.define(name, {
     run(context) {
@@ -51,13 +54,13 @@ async function hang({ signal }: JobRun): Promise<void> {
 test('a run ends before its lease expires if renewals fail', async () => {
   const { job, runs, network, status, log } = await openServer('email-replies', hang)
   const finished = job.once()
-  await group.advance(2 * limits.leaseMs, 10_000)
+  await clock.elapse(2 * limits.leaseMs, 10_000)
   expect(runs.map((run) => run.isOver())).toEqual([false])
   network.isDown = true
-  await group.advance(limits.leaseMs * 0.75, 10_000)
+  await clock.elapse(limits.leaseMs * 0.75, 10_000)
   expect(runs[0]?.isOver()).toBe(true)
-  await group.advance(stopGraceMs, 1_000)
-  await group.run(finished)
+  await clock.elapse(stopGraceMs, 1_000)
+  await clock.drive(finished)
   expect(status()?.runs).toEqual({ succeeded: 0, failed: 0, interrupted: 1 })
   expect(log.lines.map(({ event }) => event)).toContain(
     'a background job lost its lease and is stopping',
@@ -67,11 +70,11 @@ test('a run ends before its lease expires if renewals fail', async () => {
 test('a single failed renewal does not end a run', async () => {
   const { job, runs, network } = await openServer('email-replies', hang)
   void job.once()
-  await group.advance(1_000)
+  await clock.elapse(1_000)
   network.isDown = true
-  await group.advance(limits.leaseMs / 4, 10_000)
+  await clock.elapse(limits.leaseMs / 4, 10_000)
   network.isDown = false
-  await group.advance(limits.leaseMs, 10_000)
+  await clock.elapse(limits.leaseMs, 10_000)
   expect(runs.map((run) => run.isOver())).toEqual([false])
 })
 
@@ -83,10 +86,10 @@ test('failures back off exponentially up to the limit, and a success resets the 
   })
   const expectPause = async (ms: number): Promise<void> => {
     const before = runs.length
-    group.clock.advance(ms - 1)
+    clock.advance(ms - 1)
     await job.once()
     expect(runs).toHaveLength(before)
-    group.clock.advance(1)
+    clock.advance(1)
     await job.once()
     expect(runs).toHaveLength(before + 1)
   }
@@ -109,8 +112,8 @@ test('a server that is killed after it reports a failure leaves no lease behind'
     run: () => Promise.reject(new Error('the mail server is down')),
     onError: () => (network.isDown = true),
   })
-  await group.run(failing.once())
-  await group.run(other.job.once())
+  await clock.drive(failing.once())
+  await clock.drive(other.job.once())
   expect(other.runs).toHaveLength(1)
 })
 
@@ -118,15 +121,15 @@ test('stop ends the run, aborts its request after the grace period and releases 
   const first = await openServer('send-webhook', hang)
   const second = await openServer('send-webhook')
   first.job.start()
-  await group.advance(1_000)
+  await clock.elapse(1_000)
   const stopped = first.job.stop()
   const [run] = first.runs
-  await group.advance(stopGraceMs - 1)
+  await clock.elapse(stopGraceMs - 1)
   expect([run?.isOver(), run?.signal.aborted]).toEqual([true, false])
-  await group.run(stopped)
+  await clock.drive(stopped)
   expect(first.status()).toMatchObject({ state: 'stopped', lastRun: { outcome: 'interrupted' } })
-  await group.run(second.job.once())
-  await group.advance(takeoverMs)
+  await clock.drive(second.job.once())
+  await clock.elapse(takeoverMs)
   expect([first.runs.length, second.runs.length]).toEqual([1, 1])
 })
 
@@ -137,12 +140,12 @@ test('a standby server takes over only after the holder has stopped running the 
     wasFirstOver ??= first.runs.every((run) => run.isOver())
   })
   first.job.start()
-  await group.advance(1_000)
+  await clock.elapse(1_000)
   second.job.start()
-  await group.advance(3 * takeoverMs)
+  await clock.elapse(3 * takeoverMs)
   expect([first.status()?.state, second.status()?.state]).toEqual(['running', 'standby'])
   first.network.isDown = true
-  await group.advance(1.5 * takeoverMs)
+  await clock.elapse(1.5 * takeoverMs)
   expect(wasFirstOver).toBe(true)
 })
 
@@ -154,7 +157,7 @@ test.each<[JobName, number[]]>([
   for (const centre of ['north', 'north', 'south']) {
     const { job, runs } = await openServer(name, hang, centre)
     void job.once()
-    await group.advance(500)
+    await clock.elapse(500)
     counts.push(runs.length)
   }
   expect(counts).toEqual(expected)
@@ -162,8 +165,8 @@ test.each<[JobName, number[]]>([
 
 test('a completion time over ten minutes ahead is ignored, and can be replaced', async () => {
   const lease = (await openServer('verify-indexes')).jobRunner.lease('verify-indexes')
-  const storeAndRead = (ms: number) => group.run(lease.done(ms).then(() => lease.doneMs()))
-  const nowMs = group.clock.nowMs()
+  const storeAndRead = (ms: number) => clock.drive(lease.done(ms).then(() => lease.doneMs()))
+  const nowMs = clock.nowMs()
   expect(await storeAndRead(nowMs + 540_000)).toBe(nowMs + 540_000)
   expect(await storeAndRead(nowMs + 660_000)).toBe(0)
   expect(await storeAndRead(nowMs)).toBe(nowMs)

@@ -5,21 +5,28 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { limits } from '../../../src/common/limits.ts'
 import { dayMs } from '../../../src/common/time/time-zone.ts'
 import type { Blog, ChangeAudience, ChangeEntry, PostInput } from '../../../src/store/blog/blog.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { ServerGroup } from '../../support/server-group.ts'
+import { saveAndSettle } from '../../support/save-post.ts'
+import { startBlogServer } from '../../support/server-jobs.ts'
 import { timeOutOneRead } from '../../support/time-out-read.ts'
 
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 let writer: Blog
 let reader: Blog
 let hooks: Hooks
 
+const openBlog = (skewMs = 0) => blogOn(riak, { clock: clock.skewed(skewMs), isSingleNode: false })
+
 beforeEach(async () => {
-  group = new ServerGroup()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
   hooks = {}
-  writer = await group.openBlog()
-  reader = await blogOn(interceptRiak(group.riak, hooks), { clock: group.clock })
+  writer = await openBlog()
+  reader = await blogOn(interceptRiak(riak, hooks), { clock })
 })
 
 function follow(audience: ChangeAudience = 'public', limit = 100) {
@@ -30,7 +37,9 @@ function follow(audience: ChangeAudience = 'public', limit = 100) {
     async sync(blog = reader): Promise<string[]> {
       const start = client.entries.length
       for (let hasMore = true; hasMore;) {
-        const page = await group.run(blog.changeLog.read({ audience, since: client.cursor, limit }))
+        const page = await clock.drive(
+          blog.changeLog.read({ audience, since: client.cursor, limit }),
+        )
         expect(page.changes.length).toBeLessThanOrEqual(limit)
         client.entries.push(...page.changes)
         client.cursor = page.next
@@ -45,26 +54,26 @@ function follow(audience: ChangeAudience = 'public', limit = 100) {
 async function create(input: PostInput = {}, blog = writer): Promise<string> {
   const fields = { title: 'Boats', status: 'published', ...input } as const
   // A date in whole seconds would count as scheduled.
-  if (group.clock.nowMs() % 5 === 0) group.clock.advance(1)
-  return (await group.run(blog.posts.create(fields, { by: 'ann' }))).post.id
+  if (clock.nowMs() % 5 === 0) clock.advance(1)
+  return (await clock.drive(blog.posts.create(fields, { by: 'ann' }))).post.id
 }
 
 async function comment(postId: string, verdict: 'approved' | 'pending'): Promise<string> {
   const added = writer.comments.add(postId, { author: 'Ada', body: verdict }, { verdict })
-  return (await group.run(added))!.comment.id
+  return (await clock.drive(added))!.comment.id
 }
 
-const erase = (id: string) => group.run(writer.erasures.erase({ kind: 'post', id }, 'ann'))
+const erase = (id: string) => clock.drive(writer.erasures.erase({ kind: 'post', id }, 'ann'))
 const inOneHour = '2026-11-23T13:00:00Z'
 
 describe('the change feed', () => {
   test('pages through content that predates it, then stays quiet for a year', async () => {
     const ids = [await create(), await create(), await create(), await create(), await create()]
-    group.clock.advance(30 * dayMs)
+    clock.advance(30 * dayMs)
     const client = follow('public', 2)
     expect((await client.sync()).sort()).toEqual(ids.map((id) => `created ${id}`).sort())
     const { cursor } = client
-    group.clock.advance(365 * dayMs)
+    clock.advance(365 * dayMs)
     expect([await client.sync(), await client.sync(writer), client.cursor]).toEqual([
       [],
       [],
@@ -77,58 +86,57 @@ describe('the change feed', () => {
     const add = async (blog: Blog, body: string) =>
       (await blog.comments.add(id, { author: 'Ada', body }, { verdict: 'approved' }))!.comment.id
     for (let batch = 0; batch < 21; batch++)
-      await group.run(
+      await clock.drive(
         Promise.all(Array.from({ length: 50 }, (_, n) => add(writer, `${batch}.${n}`))),
       )
-    group.clock.advance(60_000)
+    clock.advance(60_000)
     const client = follow('all', 1_000)
     expect(await client.sync()).toHaveLength(1_051)
 
-    const past = await group.openBlog(-30 * dayMs)
+    const past = await openBlog(-30 * dayMs)
     await writer.importRuns.begin()
-    const imported = await group.run(add(past, 'Imported'))
-    await group.run(writer.importRuns.end())
-    group.clock.advance(600_000)
+    const imported = await clock.drive(add(past, 'Imported'))
+    await clock.drive(writer.importRuns.end())
+    clock.advance(600_000)
     expect(await client.sync()).toEqual([`created ${imported}`])
 
-    const late = await group.run(add(past, 'Late'))
-    group.clock.advance(dayMs)
+    const late = await clock.drive(add(past, 'Late'))
+    clock.advance(dayMs)
     await expect.poll(() => client.sync(), { timeout: 60_000 }).toEqual([`created ${late}`])
   })
 
   test('repeats a change once if the cluster settles during a read', async () => {
-    const blog = await blogOn(interceptRiak(group.riak, hooks), {
-      clock: group.clock,
+    const blog = await blogOn(interceptRiak(riak, hooks), {
+      clock,
       isSingleNode: false,
     })
     const client = follow()
     await client.sync(blog)
-    group.clock.advance(1_000)
-    group.riak.setHealth(2, 3)
+    clock.advance(1_000)
+    riak.setHealth(2, 3)
     const id = await create()
     expect(await client.sync(blog)).toEqual([`created ${id}`])
-    group.riak.setHealth(3, 3)
-    group.clock.advance(limits.unsettledMs - 1_000)
+    riak.setHealth(3, 3)
+    clock.advance(limits.unsettledMs - 1_000)
     expect(await client.sync(blog)).toEqual([])
 
     hooks.beforeQuery = () => {
       hooks.beforeQuery = undefined
-      group.clock.advance(1_500)
+      clock.advance(1_500)
     }
     expect([...(await client.sync(blog)), ...(await client.sync(blog))]).toEqual([`created ${id}`])
   })
 
   test('reads no posts again because of one timeout', async () => {
-    const riak = interceptRiak(group.riak, hooks)
-    const blog = await blogOn(riak, { clock: group.clock, isSingleNode: false })
+    const blog = await blogOn(interceptRiak(riak, hooks), { clock, isSingleNode: false })
     await create()
     const client = follow()
     await client.sync(blog)
-    await timeOutOneRead(group.riak, blog)
+    await timeOutOneRead(riak, blog)
     const types = new Set<string>()
     hooks.beforeGet = ({ type }) => void types.add(type)
     await client.sync(blog)
-    group.clock.advance(limits.suspectAfterTimeoutMs)
+    clock.advance(limits.suspectAfterTimeoutMs)
     await client.sync(blog)
     expect(types).not.toContain('posts')
   })
@@ -183,13 +191,13 @@ describe('the change feed', () => {
       const ids = [id, await comment(id, 'approved')]
       const client = follow()
       await client.sync()
-      await group.save(writer, id, { body: 'Edited.' })
+      await saveAndSettle(clock, writer, id, { body: 'Edited.' })
       expect(await client.sync()).toEqual([`updated ${id}`])
-      await group.save(writer, id, retraction)
+      await saveAndSettle(clock, writer, id, retraction)
       expect(await client.sync()).toEqual(ids.map((each) => `deleted ${each}`))
-      await group.save(writer, id, { body: 'Private.' })
+      await saveAndSettle(clock, writer, id, { body: 'Private.' })
       expect(await client.sync()).toEqual([])
-      await group.save(writer, id, { status: 'published', unlisted: false })
+      await saveAndSettle(clock, writer, id, { status: 'published', unlisted: false })
       expect(await client.sync()).toEqual(ids.map((each) => `created ${each}`))
       await erase(id)
       expect(await client.sync()).toEqual(ids.map((each) => `deleted ${each}`))
@@ -202,8 +210,8 @@ describe('the change feed', () => {
     const commentId = await comment(id, 'approved')
     const client = follow()
     await client.sync()
-    await group.save(writer, id, { status: 'draft' })
-    await group.save(writer, id, { status: 'published' })
+    await saveAndSettle(clock, writer, id, { status: 'draft' })
+    await saveAndSettle(clock, writer, id, { status: 'published' })
     expect(await client.sync()).toEqual([`updated ${id}`, `created ${commentId}`])
   })
 
@@ -219,23 +227,23 @@ describe('the change feed', () => {
     const id = await create({ publishedAt: inOneHour })
     const client = follow()
     expect(await client.sync()).toEqual([])
-    await group.run(Promise.all([reader.stop(), writer.stop()]))
-    group.clock.advance(3 * dayMs)
-    expect(await client.sync(await group.openBlog())).toEqual([`created ${id}`])
+    await clock.drive(Promise.all([reader.stop(), writer.stop()]))
+    clock.advance(3 * dayMs)
+    expect(await client.sync(await openBlog())).toEqual([`created ${id}`])
   })
 
   test('repeats a scheduled post with the same event id once a slow server can serve it', async () => {
     const id = await create({ publishedAt: inOneHour })
     const client = follow()
-    expect(await client.sync(await group.openBlog(dayMs))).toEqual([`created ${id}`])
+    expect(await client.sync(await openBlog(dayMs))).toEqual([`created ${id}`])
     expect(await client.sync()).toEqual([])
-    group.clock.advance(3_600_000)
+    clock.advance(3_600_000)
     expect(await client.sync()).toEqual([`created ${id}`])
     expect(client.entries[1]?.eventId).toBe(client.entries[0]?.eventId)
   })
 
   test('accepts a fast server’s cursor on a slow server, and reports that server’s writes', async () => {
-    const [fast, slow] = [await group.openBlog(400 * dayMs), await group.openBlog(-400 * dayMs)]
+    const [fast, slow] = [await openBlog(400 * dayMs), await openBlog(-400 * dayMs)]
     await create({}, fast)
     const client = follow()
     await client.sync(fast)
@@ -248,13 +256,13 @@ describe('the change feed', () => {
     await client.sync()
     const id = await create()
     await client.sync(writer)
-    await group.save(writer, id, { body: 'Edited.' })
+    await saveAndSettle(clock, writer, id, { body: 'Edited.' })
     // The other server's queries miss the edit, so only the delayed put can announce it.
     const hideEdit: Hooks = {
       queryIndex: (next, { field }) =>
         field === 'changed_int' ? { entries: [], continuation: undefined } : next(),
     }
-    const other = await blogOn(interceptRiak(group.riak, hideEdit), { clock: group.clock })
+    const other = await blogOn(interceptRiak(riak, hideEdit), { clock })
     await client.sync(other)
     hooks.beforePut = async () => {
       hooks.beforePut = undefined
@@ -272,12 +280,12 @@ describe('the change feed', () => {
       const commentId = await comment(id, 'approved')
       const client = follow()
       await client.sync()
-      await group.save(writer, id, { status: 'draft' })
+      await saveAndSettle(clock, writer, id, { status: 'draft' })
       let puts = 0
       hooks.beforePut = () => {
         if (++puts >= crashAt) throw lost()
       }
-      await group.run(
+      await clock.drive(
         reader.changeLog.read({ audience: 'public', since: client.cursor, limit: 9 }).catch(String),
       )
       expect(puts).toBe(crashAt)
@@ -290,21 +298,20 @@ describe('the change feed', () => {
   test('fails instead of claiming to have caught up, and reports the lag', async () => {
     const client = follow()
     await client.sync(writer)
-    group.outage = 'queries'
+    riak.faults.makeUnavailable('queryIndex')
     await expect(client.sync(writer)).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
-    group.clock.advance(60_000)
+    clock.advance(60_000)
     expect(writer.changeLog.lagMs()).toBeGreaterThanOrEqual(60_000)
-    group.outage = 'none'
+    riak.faults.clear()
     await client.sync(writer)
     expect(writer.changeLog.lagMs()).toBe(0)
   })
 
   test('reports a deletion to a client that has moved to another data centre', async () => {
-    const open = (centre: string) =>
-      blogOn(group.riak, { clock: group.clock, centre, isSingleNode: false })
+    const open = (centre: string) => blogOn(riak, { clock, centre, isSingleNode: false })
     const [north, south] = [await open('north'), await open('south')]
-    for (const blog of [north, south]) await group.run(blog.ring.start())
-    await group.advance(70_000, 5_000)
+    for (const blog of [north, south]) await clock.drive(blog.ring.start())
+    await clock.elapse(70_000, 5_000)
     const id = await create()
     const client = follow()
     await client.sync(north)
@@ -315,14 +322,14 @@ describe('the change feed', () => {
   test.each<[string, () => Promise<unknown>]>([
     ['a restored export', () => writer.backups.noteRestored()],
     ['a cache reset', () => writer.localState.reset()],
-    ['a store that was rolled back', () => Promise.resolve((group.riak = memoryRiak(group.clock)))],
+    ['a store that was rolled back', () => Promise.resolve((riak = memoryRiak(clock)))],
   ])('responds with 410 to a cursor that predates %s', async (_name, restore) => {
     await create()
     const client = follow()
     await client.sync()
-    await group.run(restore())
-    const { app } = await group.start()
-    const get = (query: string) => group.run(Promise.resolve(app.request(`/api/changes${query}`)))
+    await clock.drive(restore())
+    const { app } = await startBlogServer(clock, await openBlog())
+    const get = (query: string) => clock.drive(app.request(`/api/changes${query}`))
     const response = await get(`?since=${client.cursor}`)
     expect([response.status, await response.text()]).toEqual([
       410,
@@ -358,9 +365,9 @@ describe('when two servers announce a post concurrently', () => {
 
   test.each(['the same edit', 'a later edit'])('%s does not repeat its comments', async (edit) => {
     await client.sync()
-    await group.save(writer, id, { body: 'Edited.' })
+    await saveAndSettle(clock, writer, id, { body: 'Edited.' })
     await race(async () => {
-      if (edit === 'a later edit') await group.save(writer, id, { body: 'Edited again.' })
+      if (edit === 'a later edit') await saveAndSettle(clock, writer, id, { body: 'Edited again.' })
       await follow().sync(writer)
     })
     expect(await client.sync()).toEqual([`updated ${id}`])
@@ -372,28 +379,27 @@ describe('when two servers announce a post concurrently', () => {
   ])('a losing sibling that saw it %s has its comments announced', async (_name, fields) => {
     await client.sync()
     const otherHooks: Hooks = {}
-    const clock = { ...group.clock, nowMs: () => group.clock.nowMs() - 60_000 }
-    const other = await blogOn(interceptRiak(group.riak, otherHooks), { clock })
-    group.clock.advance(10_000)
-    await group.save(writer, id, { body: 'Edited.' })
+    const other = await blogOn(interceptRiak(riak, otherHooks), { clock: clock.skewed(-60_000) })
+    clock.advance(10_000)
+    await saveAndSettle(clock, writer, id, { body: 'Edited.' })
     await race(async () => {
-      await group.save(writer, id, { unlisted: true })
+      await saveAndSettle(clock, writer, id, { unlisted: true })
       expect(await client.sync(other)).toContain(`deleted ${commentId}`)
-      await group.save(writer, id, fields)
+      await saveAndSettle(clock, writer, id, fields)
       otherHooks.beforePut = ({ key }) => {
         if (key.endsWith(commentId)) throw lost()
       }
-      await group.run(other.changeLog.read({ audience: 'public', limit: 9 }).catch(String))
-      await group.save(writer, id, { unlisted: false })
+      await clock.drive(other.changeLog.read({ audience: 'public', limit: 9 }).catch(String))
+      await saveAndSettle(clock, writer, id, { unlisted: false })
     })
     expect(await client.sync()).toContain(`created ${commentId}`)
   })
 
   test('its comments are repeated if it was unpublished between their observations', async () => {
     await race(async () => {
-      await group.save(writer, id, { status: 'draft' })
-      await group.save(writer, id, { status: 'published' })
-      group.clock.advance(10)
+      await saveAndSettle(clock, writer, id, { status: 'draft' })
+      await saveAndSettle(clock, writer, id, { status: 'published' })
+      clock.advance(10)
       await client.sync(writer)
     })
     expect(await client.sync()).toContain(`created ${commentId}`)

@@ -6,27 +6,30 @@ import { sleep } from '../../../src/common/concurrency/async.ts'
 import type { Location } from '../../../src/common/cluster/location.ts'
 import { dayMs } from '../../../src/common/time/time-zone.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
-import { blogOn } from '../../support/open-blog.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { overrideLimits } from '../../support/limits.ts'
 import { removeIndex } from '../../support/remove-index.ts'
-import { ServerGroup } from '../../support/server-group.ts'
+import { publishAndSettle } from '../../support/save-post.ts'
 
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 let blog: Blog
 let oldest: Record<'posts' | 'comments', Location>
 
+const openBlog = () => blogOn(riak, { clock, isSingleNode: false })
+
 async function addPostAndComment(): Promise<typeof oldest> {
-  const id = await group.publish(blog, 'Boats')
-  const added = await group.run(
+  const id = await publishAndSettle(clock, blog, { title: 'Boats' })
+  const added = await clock.drive(
     blog.comments.add(id, { author: 'Ada', body: 'Hi' }, { verdict: 'pending' }),
   )
-  await group.run(blog.settle())
-  group.clock.advance(2 * dayMs)
+  await clock.drive(blog.settle())
+  clock.advance(2 * dayMs)
   // 0.1 advances the sweep's checkpoint too, so only the backfill can find these objects.
-  await group.run(
-    blog.follower.storedCheckpoint('sweep/mark').save({ throughMs: group.clock.nowMs() }),
-  )
+  await clock.drive(blog.follower.storedCheckpoint('sweep/mark').save({ throughMs: clock.nowMs() }))
   return {
     posts: { type: 'posts', bucket: 'blog', key: id },
     comments: { type: 'comments', bucket: 'blog', key: `${id}/${added!.comment.id}` },
@@ -36,7 +39,7 @@ async function addPostAndComment(): Promise<typeof oldest> {
 /** Runs a new server until its first sweep begins. @returns the keys that it read, and the indexes that it queried. */
 async function restart(hooks: Hooks = {}): Promise<string[]> {
   const requests: string[] = []
-  const riak = interceptRiak(group.riak, {
+  const client = interceptRiak(riak, {
     ...hooks,
     get(next, { key }) {
       requests.push(key)
@@ -47,16 +50,17 @@ async function restart(hooks: Hooks = {}): Promise<string[]> {
       return next()
     },
   })
-  const { sweeper } = await blogOn(riak, { clock: group.clock })
+  const { sweeper } = await blogOn(client, { clock })
   sweeper.start()
-  while (!requests.includes('sweep/mark')) await group.advance(250)
-  await group.run(sweeper.stop())
+  while (!requests.includes('sweep/mark')) await clock.elapse(250)
+  await clock.drive(sweeper.stop())
   return requests
 }
 
 beforeEach(async () => {
-  group = new ServerGroup()
-  blog = await group.openBlog()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
+  blog = await openBlog()
   oldest = await addPostAndComment()
   await addPostAndComment()
   await restart()
@@ -65,18 +69,18 @@ beforeEach(async () => {
 test('stopping the sweeper waits for a checkpoint write in progress', async () => {
   await addPostAndComment()
   const events: string[] = []
-  const riak = interceptRiak(group.riak, {
+  const client = interceptRiak(riak, {
     async beforePut({ key }) {
       if (key !== 'sweep/admin-index') return
       events.push('writing')
-      await sleep(group.clock, 500)
+      await sleep(clock, 500)
       events.push('written')
     },
   })
-  const { sweeper } = await blogOn(riak, { clock: group.clock })
+  const { sweeper } = await blogOn(client, { clock })
   sweeper.start()
-  while (events.length === 0) await group.advance(250)
-  await group.run(sweeper.stop().then(() => events.push('stopped')))
+  while (events.length === 0) await clock.elapse(250)
+  await clock.drive(sweeper.stop().then(() => events.push('stopped')))
   expect(events).toEqual(['writing', 'written', 'stopped'])
 })
 
@@ -85,11 +89,11 @@ describe.each([
   ['comments', 'queue_bin'],
 ] as const)('the index backfill of %s', (type, field) => {
   const hasEntry = async (at: Location): Promise<boolean> =>
-    (await group.riak.get(at))!.siblings[0]!.indexes.some((index) => index.field === field)
+    (await riak.get(at))!.siblings[0]!.indexes.some((index) => index.field === field)
 
   async function saveDuringRollback(): Promise<Location> {
     const at = (await addPostAndComment())[type]
-    await removeIndex(group.riak, at, field)
+    await removeIndex(riak, at, field)
     await addPostAndComment()
     return at
   }
@@ -111,8 +115,8 @@ describe.each([
   })
 
   test('covers restored objects, which keep their timestamps', async () => {
-    await removeIndex(group.riak, oldest[type], field)
-    await group.run(blog.backups.noteRestored())
+    await removeIndex(riak, oldest[type], field)
+    await clock.drive(blog.backups.noteRestored())
     await restart()
     expect(await hasEntry(oldest[type])).toBe(true)
     expect(await restart()).not.toContain(oldest[type].key)

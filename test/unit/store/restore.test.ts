@@ -8,62 +8,74 @@ import { checkRestore } from '../../../src/cli/commands/checks/restore.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import type { EventStream } from '../../../src/store/objects/event-stream.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
+import { interceptRiak } from '../../support/intercept-riak.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
-import { ServerGroup } from '../../support/server-group.ts'
+import { publishAndSettle, saveAndSettle } from '../../support/save-post.ts'
+import { runServerJobs, startBlogServer } from '../../support/server-jobs.ts'
 
 /** A running server notices that its connections changed, and waits for the cluster to settle. */
 const settlingMs = limits.unsettledMs + 15_000
 
-let group: ServerGroup
-let backup: ServerGroup['riak']
+let clock: FakeClock
+/** Assign another store to restore a backup. */
+let riak: MemoryRiakKv
+let backup: MemoryRiakKv
 let stateFile: MemoryFile
 let searchFile: MemoryFile
 let server: Awaited<ReturnType<typeof start>>
 let id: string
 
+const openBlog = (skewMs = 0) =>
+  blogOn(
+    interceptRiak(() => riak),
+    { clock: clock.skewed(skewMs), isSingleNode: false },
+  )
+
 async function start() {
-  const running = await group.start({ stateFile })
-  const search = searchOn(running.blog, { clock: group.clock, file: searchFile })
+  const running = await startBlogServer(clock, await openBlog(), { stateFile })
+  const search = searchOn(running.blog, { clock, file: searchFile })
   search.start()
-  const stop = () => group.run(search.stop()).then(() => running.stop())
+  const stop = () => clock.drive(search.stop()).then(() => running.stop())
   onTestFinished(stop)
   const count = async (word: string): Promise<number> => {
-    await group.advance(3_000)
-    while (!search.state().isComplete) await group.advance(250)
-    return (await group.run(search.find(word, { offset: 0, limit: 10 }))).total
+    await clock.elapse(3_000)
+    while (!search.state().isComplete) await clock.elapse(250)
+    return (await clock.drive(search.find(word, { offset: 0, limit: 10 }))).total
   }
   return { ...running, stop, count }
 }
 
-const diagnose = async () =>
-  checkRestore({ blog: await group.openBlog(), clock: group.clock, stateFile })
-const storedTitle = async () => (await (await group.openBlog()).settings()).title
+const diagnose = async () => checkRestore({ blog: await openBlog(), clock, stateFile })
+const storedTitle = async () => (await (await openBlog()).settings()).title
 const rename = (blog: Blog, title: string) => blog.changeSettings({ title }, 'ann')
 
 beforeEach(async () => {
-  group = new ServerGroup()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
   stateFile = memoryFile()
   searchFile = memoryFile()
   server = await start()
-  id = await group.publish(server.blog, 'Boats')
+  id = await publishAndSettle(clock, server.blog, { title: 'Boats' })
   await rename(server.blog, 'Monday')
-  await group.runWorkers(15_000)
-  backup = memoryRiak(group.clock)
-  backup.copyFrom(group.riak)
+  await runServerJobs(clock, server.blog, 15_000)
+  backup = memoryRiak(clock)
+  backup.copyFrom(riak)
   await backup.ping()
 })
 
 test.each(['running', 'stopped'])(
   'search reflects a restored backup on a %s server',
   async (state) => {
-    await group.save(server.blog, id, { title: 'Zeppelins' })
-    await group.publish(server.blog, 'Trains')
+    await saveAndSettle(clock, server.blog, id, { title: 'Zeppelins' })
+    await publishAndSettle(clock, server.blog, { title: 'Trains' })
     expect(await server.count('zeppelins')).toBe(1)
     if (state === 'stopped') await server.stop()
-    group.riak = backup
+    riak = backup
     if (state === 'stopped') server = await start()
-    await group.runWorkers(state === 'stopped' ? 15_000 : settlingMs)
+    await runServerJobs(clock, server.blog, state === 'stopped' ? 15_000 : settlingMs)
     expect(await server.count('boats')).toBe(1)
     expect(await server.count('zeppelins')).toBe(0)
     expect(await server.count('trains')).toBe(0)
@@ -78,19 +90,19 @@ test.each([
   async ({ pauseMs, downtimeMs }) => {
     const publishMany = async (title: string): Promise<void> => {
       for (let index = 0; index < 10; index++) {
-        await group.publish(server.blog, `${title} ${index}`)
-        await group.advance(pauseMs)
+        await publishAndSettle(clock, server.blog, { title: `${title} ${index}` })
+        await clock.elapse(pauseMs)
       }
     }
-    group.riak.setHealth(2, 3)
+    riak.setHealth(2, 3)
     await publishMany('Before the backup')
-    backup.copyFrom(group.riak)
-    await group.publish(server.blog, 'Lost')
-    await group.advance(downtimeMs)
+    backup.copyFrom(riak)
+    await publishAndSettle(clock, server.blog, { title: 'Lost' })
+    await clock.elapse(downtimeMs)
     expect(await server.blog.localState.resetAtMs()).toBe(0)
-    group.riak = backup
+    riak = backup
     await publishMany('After the restore')
-    await group.runWorkers(settlingMs)
+    await runServerJobs(clock, server.blog, settlingMs)
     expect(await server.blog.localState.resetAtMs()).toBeGreaterThan(0)
   },
 )
@@ -99,38 +111,38 @@ test('a revision whose copy the restore removed is stored again when it is repla
   const { posts } = server.blog
   const { post } = await posts.create({ title: 'Imported' }, { by: 'ann', isOneOfMany: true })
   await posts.flushListings()
-  backup.copyFrom(group.riak)
-  await group.save(server.blog, post.id, { title: 'Lost' })
-  group.riak = backup
-  await group.runWorkers(settlingMs)
-  await group.save(server.blog, post.id, { title: 'Edited' })
-  const stored = await (await group.openBlog()).posts.revision(post.id, post.revision)
+  backup.copyFrom(riak)
+  await saveAndSettle(clock, server.blog, post.id, { title: 'Lost' })
+  riak = backup
+  await runServerJobs(clock, server.blog, settlingMs)
+  await saveAndSettle(clock, server.blog, post.id, { title: 'Edited' })
+  const stored = await (await openBlog()).posts.revision(post.id, post.revision)
   expect(stored?.title).toBe('Imported')
 })
 
 /** The server keeps its connections, because it would recheck recent changes after a fault. */
 async function restoreAndReset(): Promise<void> {
-  group.riak.copyFrom(backup)
-  await (await group.openBlog()).localState.reset()
-  await group.runWorkers(15_000)
+  riak.copyFrom(backup)
+  await (await openBlog()).localState.reset()
+  await runServerJobs(clock, server.blog, 15_000)
 }
 
 test('a running server derives again what the backup caught half written', async () => {
   const { sweeper, listings, site } = server.blog
-  group.riak.hooks.afterPut = ({ type }) => {
+  riak.hooks.afterPut = ({ type }) => {
     if (type !== 'posts') return
-    group.riak.hooks.afterPut = undefined
-    backup.copyFrom(group.riak)
+    riak.hooks.afterPut = undefined
+    backup.copyFrom(riak)
   }
-  const key = publicThreadName(await group.publish(server.blog, 'Trains'))
+  const key = publicThreadName(await publishAndSettle(clock, server.blog, { title: 'Trains' }))
   const readDerived = async () => ({
     listed: (await listings.page({ kind: 'all' }, { limit: 10 })).total,
-    hasThread: (await group.riak.get({ type: threads.type, bucket: site, key })) !== undefined,
+    hasThread: (await riak.get({ type: threads.type, bucket: site, key })) !== undefined,
   })
-  await group.run(sweeper.catchUp())
+  await clock.drive(sweeper.catchUp())
   await restoreAndReset()
   expect(await readDerived()).toEqual({ listed: 1, hasThread: false })
-  await group.run(sweeper.catchUp())
+  await clock.drive(sweeper.catchUp())
   expect(await readDerived()).toEqual({ listed: 2, hasThread: true })
 })
 
@@ -145,33 +157,33 @@ test('a follower delivers handled changes again after a reset, but not after a b
       return Promise.resolve(true)
     },
   })
-  await group.run(subscription.catchUp())
+  await clock.drive(subscription.catchUp())
   ;(events as EventStream).emit({ kind: 'many' })
-  await group.run(subscription.catchUp())
+  await clock.drive(subscription.catchUp())
   expect(delivered).toEqual([id])
   await restoreAndReset()
-  await group.run(subscription.catchUp())
-  await group.run(subscription.catchUp())
+  await clock.drive(subscription.catchUp())
+  await clock.drive(subscription.catchUp())
   expect(delivered).toEqual([id, id])
 })
 
 test('a running server neither writes its newer settings back nor continues to show them', async () => {
   await rename(server.blog, 'Tuesday')
   await server.read('/')
-  group.riak = backup
+  riak = backup
   await server.blog.changeSettings({ tagline: 'restored' }, 'ann')
   expect(await storedTitle()).toBe('Monday')
-  await group.runWorkers(settlingMs)
+  await runServerJobs(clock, server.blog, settlingMs)
   expect(await server.read('/')).not.toContain('Tuesday')
 })
 
 test('doctor reports a restore until the caches are reset', async () => {
-  await group.save(server.blog, id, { title: 'Zeppelins' })
+  await saveAndSettle(clock, server.blog, id, { title: 'Zeppelins' })
   await server.stop()
   expect(await diagnose()).toEqual([])
-  group.riak = backup
-  const command = await group.openBlog()
-  await group.save(command, id, { body: 'A later edit does not hide the restore.' })
+  riak = backup
+  const command = await openBlog()
+  await saveAndSettle(clock, command, id, { body: 'A later edit does not hide the restore.' })
   expect(await diagnose()).toMatchObject([{ state: 'wrong', advice: 'ringpost cache reset' }])
   await command.localState.reset()
   expect(await diagnose()).toMatchObject([{ state: 'note' }])
@@ -179,12 +191,12 @@ test('doctor reports a restore until the caches are reset', async () => {
 
 test('older values are not mistaken for a restore while a node is down, but a reset applies', async () => {
   await rename(server.blog, 'Tuesday')
-  group.riak = backup
+  riak = backup
   backup.setHealth(2, 3)
-  await group.runWorkers(30_000)
+  await runServerJobs(clock, server.blog, 30_000)
   expect((await server.blog.settings()).title).toBe('Tuesday')
-  await (await group.openBlog()).localState.reset()
-  await group.runWorkers(15_000)
+  await (await openBlog()).localState.reset()
+  await runServerJobs(clock, server.blog, 15_000)
   expect((await server.blog.settings()).title).toBe('Monday')
 })
 
@@ -192,17 +204,17 @@ test('a site that was added after the backup is not written back, and a reset co
   const add = (name: string) =>
     server.blog.otherSites.add({ name, url: `https://${name}.example` }, 'ann')
   await add('lost')
-  group.riak = backup
+  riak = backup
   await add('garden')
-  expect(await (await group.openBlog()).localState.reset()).toEqual(['blog', 'garden'])
-  await group.runWorkers(15_000)
+  expect(await (await openBlog()).localState.reset()).toEqual(['blog', 'garden'])
+  await runServerJobs(clock, server.blog, 15_000)
   expect(await server.blog.otherSites.list()).toMatchObject([{ name: 'garden' }])
 })
 
 test('edits and deletions cause no reset', async () => {
   for (const input of [{ title: 'Ships' }, { status: 'deleted' }] as const) {
-    await group.save(await group.openBlog(-600_000), id, input)
-    await group.runWorkers(15_000)
+    await saveAndSettle(clock, await openBlog(-600_000), id, input)
+    await runServerJobs(clock, server.blog, 15_000)
   }
   expect(await diagnose()).toEqual([])
 })
@@ -211,17 +223,17 @@ test.each([
   ['settings', (blog: Blog) => blog.settings()],
   ['others', (blog: Blog) => blog.otherSites.list()],
 ])('a cache reset during a read of the %s does not yield defaults', async (key, read) => {
-  const riak = memoryRiak()
-  const blog = await blogOn(riak, { isSingleNode: false })
+  const store = memoryRiak()
+  const blog = await blogOn(store, { isSingleNode: false })
   await rename(blog, 'Monday')
   await blog.otherSites.add({ name: 'garden', url: 'https://garden.example' }, 'ann')
   await blog.localState.sync()
   await blog.localState.reset()
-  riak.hooks.health = () => ({ up: 1, of: 2, changedAtMs: 0 })
-  riak.faults.inject({ call: 'get', type: 'sites', key, times: Infinity }, { kind: 'not-found' })
-  riak.hooks.beforeGet = async (at) => {
+  store.hooks.health = () => ({ up: 1, of: 2, changedAtMs: 0 })
+  store.faults.inject({ call: 'get', type: 'sites', key, times: Infinity }, { kind: 'not-found' })
+  store.hooks.beforeGet = async (at) => {
     if (at.key !== key) return
-    riak.hooks.beforeGet = undefined
+    store.hooks.beforeGet = undefined
     await blog.localState.sync()
   }
   await expect(read(blog)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })

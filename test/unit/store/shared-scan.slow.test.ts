@@ -3,9 +3,11 @@
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
 
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
-import { blogOn } from '../../support/open-blog.ts'
-import { ServerGroup } from '../../support/server-group.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { publishAndSettle, saveAndSettle } from '../../support/save-post.ts'
 
 interface Server {
   readonly blog: Blog
@@ -15,13 +17,17 @@ interface Server {
   queries: number
 }
 
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 /** Runs no jobs, like a server of an earlier release. */
 let writer: Blog
 
+const openBlog = () => blogOn(riak, { clock, isSingleNode: false })
+
 beforeEach(async () => {
-  group = new ServerGroup()
-  writer = await group.openBlog()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
+  writer = await openBlog()
 })
 
 const fail = (): never => {
@@ -35,9 +41,8 @@ async function startServer(options: { skewMs?: number; centre?: string } = {}): 
       if (field === 'changed_int') server.queries++
     },
   }
-  const clock = { ...group.clock, nowMs: () => group.clock.nowMs() + skewMs }
-  const riak = interceptRiak(group.riak, hooks)
-  const blog = await blogOn(riak, { clock, isSingleNode: false, ...centre })
+  const client = interceptRiak(riak, hooks)
+  const blog = await blogOn(client, { clock: clock.skewed(skewMs), isSingleNode: false, ...centre })
   const server: Server = { blog, hooks, events: [], queries: 0 }
   blog.events.subscribe({
     post: ({ id }) => server.events.push(`post ${id}`),
@@ -48,8 +53,8 @@ async function startServer(options: { skewMs?: number; centre?: string } = {}): 
     crosspost: null,
   })
   blog.sweeper.start()
-  onTestFinished(() => group.run(blog.stop()))
-  await group.advance(4_000)
+  onTestFinished(() => clock.drive(blog.stop()))
+  await clock.elapse(4_000)
   return server
 }
 
@@ -58,7 +63,7 @@ async function serve(server: Server, ms: number): Promise<Pick<Server, 'events' 
   server.events.length = 0
   server.queries = 0
   server.blog.changes.isCurrent()
-  await group.advance(ms, ms > 2_000 ? 250 : 50)
+  await clock.elapse(ms, ms > 2_000 ? 250 : 50)
   return { events: [...server.events], queries: server.queries }
 }
 
@@ -67,7 +72,7 @@ async function startPair(
 ): Promise<{ holder: Server; reader: Server; id: string }> {
   const holder = await startServer({ skewMs: holderSkewMs })
   const reader = await startServer()
-  const id = await group.publish(writer, 'Boats')
+  const id = await publishAndSettle(clock, writer, { title: 'Boats' })
   await serve(reader, 15_000)
   return { holder, reader, id }
 }
@@ -77,7 +82,7 @@ test('a server with readers reports a retraction in about a second without query
   await serve(reader, 40_000)
   expect(await serve(reader, 40_000)).toEqual({ events: [], queries: 0 })
 
-  await group.save(writer, id, { status: 'draft' })
+  await saveAndSettle(clock, writer, id, { status: 'draft' })
   expect(await serve(reader, 1_200)).toEqual({ events: [`post ${id}`], queries: 0 })
   expect(reader.blog.changes.isCurrent()).toBe(true)
   // The listings are written after the post.
@@ -87,23 +92,23 @@ test('a server with readers reports a retraction in about a second without query
 test('an idle server reports an erasure within 15 seconds without querying', async () => {
   await startServer()
   const idle = await startServer()
-  const id = await group.publish(writer, 'Boats')
-  await group.advance(30_000)
+  const id = await publishAndSettle(clock, writer, { title: 'Boats' })
+  await clock.elapse(30_000)
   idle.queries = 0
 
-  await group.run(writer.erasures.erase({ kind: 'post', id }, 'ann'))
-  await group.advance(15_000)
+  await clock.drive(writer.erasures.erase({ kind: 'post', id }, 'ann'))
+  await clock.elapse(15_000)
   expect(idle.events).toContain(`erased ${id}`)
-  expect(await group.run(idle.blog.changes.poll({ acceptsDelay: true }))).toBe(true)
+  expect(await clock.drive(idle.blog.changes.poll({ acceptsDelay: true }))).toBe(true)
   expect(idle.blog.changes.isCurrent(false)).toBe(false)
   expect(idle.queries).toBe(0)
 })
 
 test('poll reports a write that the holder has not published yet', async () => {
   const { reader, id } = await startPair()
-  await group.save(writer, id, { status: 'draft' })
+  await saveAndSettle(clock, writer, id, { status: 'draft' })
   reader.events.length = 0
-  expect(await group.run(reader.blog.changes.poll())).toBe(true)
+  expect(await clock.drive(reader.blog.changes.poll())).toBe(true)
   expect(reader.events).toContain(`post ${id}`)
 })
 
@@ -112,7 +117,7 @@ test.each(['beforeQuery', 'beforePut'] as const)(
   async (hook) => {
     const { holder, reader, id } = await startPair()
     holder.hooks[hook] = fail
-    await group.save(writer, id, { status: 'draft' })
+    await saveAndSettle(clock, writer, id, { status: 'draft' })
     expect((await serve(reader, 5_000)).events).toContain(`post ${id}`)
   },
 )
@@ -126,7 +131,7 @@ test('another server takes over from a dead holder, and the others stop querying
 
   third.queries = 0
   third.events.length = 0
-  await group.save(writer, id, { status: 'draft' })
+  await saveAndSettle(clock, writer, id, { status: 'draft' })
   const { events, queries } = await serve(reader, 1_200)
   expect([events, third.events]).toEqual([[`post ${id}`], [`post ${id}`]])
   expect([queries, third.queries].filter((count) => count > 0)).toHaveLength(1)
@@ -135,7 +140,7 @@ test('another server takes over from a dead holder, and the others stop querying
 test('a server that missed a publication finds the change by its own scan', async () => {
   const { holder, reader, id } = await startPair()
   Object.assign(reader.hooks, { beforeGet: fail, beforeQuery: fail })
-  await group.save(writer, id, { status: 'draft' })
+  await saveAndSettle(clock, writer, id, { status: 'draft' })
   holder.blog.changes.isCurrent()
   await serve(reader, 25_000)
   expect(reader.blog.changes.isCurrent()).toBe(false)
@@ -150,7 +155,7 @@ test('a server that missed a publication finds the change by its own scan', asyn
 
 test('a holder whose clock is a year ahead does not hide changes from the others', async () => {
   const { reader, id } = await startPair(365 * 86_400_000)
-  await group.save(writer, id, { status: 'draft' })
+  await saveAndSettle(clock, writer, id, { status: 'draft' })
   expect((await serve(reader, 1_200)).events).toContain(`post ${id}`)
 })
 
@@ -169,14 +174,16 @@ test('each data centre has its own holder', async () => {
 test('spam reports are queried again only after a change, or while a change may be missed', async () => {
   const { reader, id } = await startPair()
   const { reports } = reader.blog
-  await group.run(reports.waiting())
+  await clock.drive(reports.waiting())
   await serve(reader, 3_000)
   expect(reports.mayBeWaiting()).toBe(false)
 
-  await group.run(writer.comments.add(id, { author: 'Ada', body: 'Hi.' }, { verdict: 'approved' }))
+  await clock.drive(
+    writer.comments.add(id, { author: 'Ada', body: 'Hi.' }, { verdict: 'approved' }),
+  )
   await serve(reader, 1_200)
   expect(reports.mayBeWaiting()).toBe(true)
 
-  await group.run(writer.reports.waiting())
+  await clock.drive(writer.reports.waiting())
   expect(writer.reports.mayBeWaiting()).toBe(true)
 })

@@ -2,21 +2,27 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 import type { Blog, PostInput } from '../../../../src/store/blog/blog.ts'
 import { createWebhookDispatcher } from '../../../../src/deliveries/webhooks/dispatcher.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 import { createFakeReceiver, type FakeReceiver } from '../../../support/fake-receiver.ts'
+import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
-import { ServerGroup } from '../../../support/server-group.ts'
 import { splitOff } from '../../../support/partitioned-blogs.ts'
+import { publishAndSettle, saveAndSettle } from '../../../support/save-post.ts'
 
 const url = 'https://receiver.example/hook?token=hidden'
 const hourMs = 3_600_000
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 let blog: Blog
 let receiver: FakeReceiver
 let log: ReturnType<typeof recordingLog>
 
+const openBlog = (skewMs = 0) => blogOn(riak, { clock: clock.skewed(skewMs), isSingleNode: false })
+
 beforeEach(async () => {
-  group = new ServerGroup()
-  blog = await group.openBlog()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
+  blog = await openBlog()
   receiver = createFakeReceiver()
   log = recordingLog()
 })
@@ -26,76 +32,73 @@ const openDispatcher = () =>
     blog,
     client: receiver,
     postUrl: ({ slug }) => `/${slug}`,
-    clock: group.clock,
+    clock,
     log,
   })
-const addWebhook = (input = {}) => group.run(blog.webhooks.create({ url, ...input }))
+const addWebhook = (input = {}) => clock.drive(blog.webhooks.create({ url, ...input }))
 
 function start(): void {
   const dispatcher = openDispatcher()
   dispatcher.start()
-  onTestFinished(() => group.run(dispatcher.stop()))
+  onTestFinished(() => clock.drive(dispatcher.stop()))
 }
 
 function publish(): Promise<string> {
   // A date in whole seconds would count as scheduled.
-  if (group.clock.nowMs() % 5 === 0) group.clock.advance(1)
-  return group.publish(blog, 'Boats')
+  if (clock.nowMs() % 5 === 0) clock.advance(1)
+  return publishAndSettle(clock, blog, { title: 'Boats' })
 }
 
 /** Runs a new dispatcher once, as after a restart. @returns `<type> <id>` for each request. */
 async function deliver(afterMs = 0): Promise<string[]> {
   const before = receiver.received.length
-  group.clock.advance(afterMs)
-  await group.run(openDispatcher().once())
+  clock.advance(afterMs)
+  await clock.drive(openDispatcher().once())
   return receiver.received
     .slice(before)
     .map(({ type, data }) => `${type} ${data['id'] ?? ''}`.trim())
 }
 
 async function waitForRequests(count: number): Promise<void> {
-  while (receiver.received.length < count) await group.advance(100)
+  while (receiver.received.length < count) await clock.elapse(100)
 }
 
 test('a new webhook receives later public changes, but no history or drafts', async () => {
   const old = await publish()
   await addWebhook()
-  await group.run(blog.posts.create({ title: 'Draft', status: 'draft' }, { by: 'ann' }))
+  await clock.drive(blog.posts.create({ title: 'Draft', status: 'draft' }, { by: 'ann' }))
   expect(await deliver()).toEqual([])
   const id = await publish()
   expect(await deliver()).toEqual([`post.created ${id}`])
-  await group.save(blog, id, { body: 'Edited' })
+  await saveAndSettle(clock, blog, id, { body: 'Edited' })
   expect(await deliver()).toEqual([`post.updated ${id}`])
-  await group.save(blog, old, { status: 'draft' })
+  await saveAndSettle(clock, blog, old, { status: 'draft' })
   expect(await deliver()).toEqual([`post.deleted ${old}`])
 })
 
 test('an idle webhook rarely reads the feed, but sends new and scheduled posts at once', async () => {
   await addWebhook()
-  const dueMs = group.clock.nowMs() + 95_000
+  const dueMs = clock.nowMs() + 95_000
   const publishedAt = new Date(dueMs).toISOString()
-  await group.run(
+  await clock.drive(
     blog.posts.create({ title: 'Later', status: 'published', publishedAt }, { by: 'ann' }),
   )
   start()
-  const wait = async (ms: number): Promise<void> => {
-    for (let left = ms; left > 0; left -= 250) await group.advance(250)
-  }
-  await wait(15_000)
+  await clock.elapse(15_000)
   const read = vi.spyOn(blog.changeLog, 'read')
-  await wait(60_000)
+  await clock.elapse(60_000)
   expect(read.mock.calls.length).toBeLessThan(15)
 
-  await group.publish(await group.openBlog(), 'From another server')
-  await wait(3_000)
+  await publishAndSettle(clock, await openBlog(), { title: 'From another server' })
+  await clock.elapse(3_000)
   expect(receiver.received).toHaveLength(1)
-  await wait(dueMs + 2_000 - group.clock.nowMs())
+  await clock.elapse(dueMs + 2_000 - clock.nowMs())
   expect(receiver.received.filter(({ type }) => type === 'post.created')).toHaveLength(2)
 })
 
 test('a webhook can select event types and include private content', async () => {
   await addWebhook({ events: ['comment.created'], includePrivate: true })
-  const added = await group.run(
+  const added = await clock.drive(
     blog.comments.add(await publish(), { author: 'Ada', body: 'Hi' }, { verdict: 'pending' }),
   )
   expect(await deliver()).toEqual([`comment.created ${added!.comment.id}`])
@@ -108,12 +111,12 @@ test('an event that is always rejected keeps its id, blocks nothing, and is repl
   await deliver()
   const id = await publish()
   expect((await deliver(hourMs))[0]).toBe(`post.created ${id}`)
-  expect(await group.run(blog.webhooks.backlog())).toBe(1)
+  expect(await clock.drive(blog.webhooks.backlog())).toBe(1)
   for (let hour = 0; hour < 90; hour++) await deliver(hourMs)
   const attempts = receiver.received.filter(({ data }) => data['id'] === rejected)
   expect([attempts.length, new Set(attempts.map((each) => each.id)).size]).toEqual([84, 1])
   expect(receiver.received.at(-1)?.type).toBe('site.resync')
-  expect(await group.run(blog.webhooks.backlog())).toBe(0)
+  expect(await clock.drive(blog.webhooks.backlog())).toBe(0)
   expect(JSON.stringify(log.lines)).not.toMatch(/whsec_|hidden/)
 })
 
@@ -123,10 +126,10 @@ test('changes beyond the queue limit survive a long receiver outage', async () =
   const comments = Array.from({ length: 220 }, (_, n) =>
     blog.comments.add(postId, { author: 'Ada', body: `No. ${n}` }, { verdict: 'approved' }),
   )
-  await group.run(Promise.all(comments))
+  await clock.drive(Promise.all(comments))
   receiver.respond = () => 503
   expect((await deliver()).length).toBeLessThan(10)
-  expect(await group.run(blog.webhooks.backlog())).toBe(200)
+  expect(await clock.drive(blog.webhooks.backlog())).toBe(200)
   receiver.respond = () => 200
   expect(new Set(await deliver(1_000 * hourMs)).size).toBe(221)
 })
@@ -136,7 +139,7 @@ test('queued events are retried while the feed is unavailable', async () => {
   const id = await publish()
   receiver.respond = () => 500
   await deliver()
-  group.outage = 'queries'
+  riak.faults.makeUnavailable('queryIndex')
   receiver.respond = () => 200
   expect(await deliver(hourMs)).toEqual([`post.created ${id}`])
 })
@@ -144,10 +147,10 @@ test('queued events are retried while the feed is unavailable', async () => {
 test('a failed deletion event is not retried after the post is published again', async () => {
   const id = await publish()
   await addWebhook()
-  await group.save(blog, id, { status: 'draft' })
+  await saveAndSettle(clock, blog, id, { status: 'draft' })
   receiver.respond = () => 500
   await deliver()
-  await group.save(blog, id, { status: 'published' })
+  await saveAndSettle(clock, blog, id, { status: 'published' })
   receiver.respond = () => 200
   expect(await deliver(hourMs)).toEqual([`post.created ${id}`])
 })
@@ -159,7 +162,7 @@ test('a scheduled post is created once, and each repeat by the feed has a new id
     status: 'published',
     publishedAt: '2026-11-23T13:00:00Z',
   } as const
-  await group.run(blog.posts.create(input, { by: 'ann' }))
+  await clock.drive(blog.posts.create(input, { by: 'ann' }))
   expect(await deliver()).toEqual([])
   for (const afterMs of [hourMs, hourMs / 2, hourMs]) await deliver(afterMs)
   const { received } = receiver
@@ -175,9 +178,9 @@ test.each([
   'without repeats, a scheduled post is sent once at its date (includePrivate: %s)',
   async (includePrivate, expected) => {
     await addWebhook({ repeats: false, includePrivate })
-    const publishedAt = new Date(group.clock.nowMs() + hourMs).toISOString()
+    const publishedAt = new Date(clock.nowMs() + hourMs).toISOString()
     const input = { title: 'Later', status: 'published', publishedAt } as const
-    await group.run(blog.posts.create(input, { by: 'ann' }))
+    await clock.drive(blog.posts.create(input, { by: 'ann' }))
     const types: unknown[] = []
     for (const minutes of [0, 60, 3, 15, 60])
       types.push((await deliver(minutes * 60_000)).map((each) => each.split(' ')[0]))
@@ -190,8 +193,8 @@ test.each(['a restore', 'a data centre failover'])(
   async (cause) => {
     await addWebhook()
     await publish()
-    if (cause === 'a restore') await group.run(blog.localState.reset())
-    else blog = await blogOn(group.riak, { clock: group.clock, centre: 'south' })
+    if (cause === 'a restore') await clock.drive(blog.localState.reset())
+    else blog = await blogOn(riak, { clock, centre: 'south' })
     expect(await deliver()).toEqual(['site.resync'])
     const id = await publish()
     expect(await deliver()).toEqual([`post.created ${id}`])
@@ -201,21 +204,21 @@ test.each(['a restore', 'a data centre failover'])(
 test('deleting a webhook stops the batch in progress', async () => {
   const { id } = await addWebhook()
   await Promise.all([publish(), publish()])
-  const other = await group.openBlog()
+  const other = await openBlog()
   receiver.respond = () => other.webhooks.delete(id).then(() => 500)
   expect(await deliver()).toHaveLength(1)
   expect(await deliver(hourMs)).toEqual([])
 })
 
 test('deleting a webhook wins over a later creation that has not seen it', async () => {
-  const riak = memoryRiak()
-  const { webhooks } = await blogOn(riak)
-  const { other, heal } = await splitOff(riak)
+  const store = memoryRiak()
+  const { webhooks } = await blogOn(store)
+  const { other, heal } = await splitOff(store)
   await webhooks.delete((await webhooks.create({ url }, 'seed')).id)
   await other.webhooks.create({ url }, 'seed')
   const { id } = await other.webhooks.create({ url })
   await heal()
-  expect(await (await blogOn(riak)).webhooks.list()).toMatchObject([{ id }])
+  expect(await (await blogOn(store)).webhooks.list()).toMatchObject([{ id }])
 })
 
 test('a receiver that hangs does not delay another', async () => {
@@ -235,26 +238,26 @@ test('a receiver that hangs does not delay another', async () => {
 
 test('the lease is taken over only when renewals stop, despite clock skew', async () => {
   const { lease } = blog.webhooks.dispatch
-  const other = (await group.openBlog(300_000)).webhooks.dispatch.lease
+  const other = (await openBlog(300_000)).webhooks.dispatch.lease
   for (let round = 0; round < 4; round++) {
-    expect([await group.run(lease.acquire()), await group.run(other.acquire())]).toEqual([
+    expect([await clock.drive(lease.acquire()), await clock.drive(other.acquire())]).toEqual([
       true,
       false,
     ])
-    group.clock.advance(5_000)
+    clock.advance(5_000)
   }
-  group.clock.advance(5_000)
-  expect([await group.run(other.acquire()), await group.run(lease.acquire())]).toEqual([
+  clock.advance(5_000)
+  expect([await clock.drive(other.acquire()), await clock.drive(lease.acquire())]).toEqual([
     true,
     false,
   ])
 })
 
 test('a blog without webhooks makes about one request a minute', async () => {
-  const [get, put] = [vi.spyOn(group.riak, 'get'), vi.spyOn(group.riak, 'put')]
+  const [get, put] = [vi.spyOn(riak, 'get'), vi.spyOn(riak, 'put')]
   const readFeed = vi.spyOn(blog.changeLog, 'read')
   start()
-  await group.advance(600_000, 5_000)
+  await clock.elapse(600_000, 5_000)
   expect(get).toHaveBeenCalled()
   expect(get.mock.calls.length).toBeLessThanOrEqual(14)
   expect([put.mock.calls, readFeed.mock.calls]).toEqual([[], []])
@@ -265,12 +268,12 @@ test('site.changed is sent once for a burst, within a minute of its end', async 
   start()
   for (let n = 0; n < 4; n++) {
     await publish()
-    await group.advance(30_000, 1_000)
+    await clock.elapse(30_000, 1_000)
   }
   expect(receiver.received).toEqual([])
-  await group.advance(30_000, 1_000)
+  await clock.elapse(30_000, 1_000)
   expect(receiver.received).toMatchObject([{ type: 'site.changed', text: 'Site changed' }])
-  expect(await group.run(blog.webhooks.backlog())).toBe(0)
+  expect(await clock.drive(blog.webhooks.backlog())).toBe(0)
 })
 
 test('continuous changes delay site.changed by at most 15 minutes', async () => {
@@ -278,7 +281,7 @@ test('continuous changes delay site.changed by at most 15 minutes', async () => 
   start()
   for (let n = 0; n < 32; n++) {
     await publish()
-    await group.advance(30_000, 3_000)
+    await clock.elapse(30_000, 3_000)
   }
   expect(receiver.received).toHaveLength(1)
 })
@@ -293,7 +296,7 @@ test('site.changed keeps its id for a retry, but not after another change', asyn
   await deliver()
   const ids = receiver.received.map(({ id }) => id)
   expect(ids.map((id) => ids.indexOf(id))).toEqual([0, 0, 2])
-  expect(await group.run(blog.webhooks.backlog())).toBe(1)
+  expect(await clock.drive(blog.webhooks.backlog())).toBe(1)
 })
 
 test.each([
@@ -305,7 +308,7 @@ test.each([
   await addWebhook()
   const id = await publish()
   await deliver()
-  await group.save(blog, id, retraction)
+  await saveAndSettle(clock, blog, id, retraction)
   await deliver()
   expect(receiver.received.map(({ text, data }) => [text, data['url']])).toEqual([
     ['Post created: /boats-2', '/boats-2'],
@@ -374,33 +377,33 @@ test.each<[string, [base: number, PostInput][], string | undefined]>([
     undefined,
   ],
 ])('an event has the last public URL after concurrent saves: %s', async (_case, saves, url) => {
-  const { post } = await group.run(blog.posts.create({ title: 'Boats', ...draft }, { by: 'ann' }))
+  const { post } = await clock.drive(blog.posts.create({ title: 'Boats', ...draft }, { by: 'ann' }))
   await addWebhook({ includePrivate: true })
   const bases = [post.revision.split('.')]
   for (const [base, input] of saves) {
-    await group.advance(1_001)
+    await clock.elapse(1_001)
     const options = { ifMatch: bases[base] ?? '*', mode: 'change', by: 'ann' } as const
-    const saved = await group.run(blog.posts.save(post.id, input, options))
+    const saved = await clock.drive(blog.posts.save(post.id, input, options))
     bases.push([...saved!.own])
   }
-  await group.run(blog.settle())
+  await clock.drive(blog.settle())
   await deliver()
-  expect((await group.run(blog.posts.read(post.id)))?.status).not.toBe('published')
+  expect((await clock.drive(blog.posts.read(post.id)))?.status).not.toBe('published')
   expect(receiver.received.map(({ data }) => data['url'])).toEqual([url])
 })
 
 test('events reveal nothing about posts that were never listed or are erased', async () => {
   const id = await publish()
   await addWebhook({ includePrivate: true })
-  await group.run(blog.erasures.erase({ kind: 'post', id }, 'ann'))
+  await clock.drive(blog.erasures.erase({ kind: 'post', id }, 'ann'))
   for (const fields of [
     { status: 'draft' },
     { unlisted: true },
     { publishedAt: '2026-11-23T13:00:00Z' },
   ] as const) {
     const input = { title: 'Boats', status: 'published', ...fields } as const
-    const { post } = await group.run(blog.posts.create(input, { by: 'ann' }))
-    await group.save(blog, post.id, { status: 'draft', body: 'Edited' })
+    const { post } = await clock.drive(blog.posts.create(input, { by: 'ann' }))
+    await saveAndSettle(clock, blog, post.id, { status: 'draft', body: 'Edited' })
   }
   expect(await deliver(2 * hourMs)).toHaveLength(4)
   expect(JSON.stringify(receiver.received)).not.toMatch(/boats/i)

@@ -3,8 +3,12 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Blog } from '../../../../src/store/blog/blog.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
+import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import { memoryFile, type MemoryFile } from '../../../support/open-search.ts'
-import { ServerGroup, type Server } from '../../../support/server-group.ts'
+import { publishAndSettle, saveAndSettle } from '../../../support/save-post.ts'
+import { runServerJobs, startBlogServer, type StartedServer } from '../../../support/server-jobs.ts'
 
 const paths = [
   '/',
@@ -17,50 +21,59 @@ const paths = [
   '/subscribe',
 ]
 
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 let file: MemoryFile
 let writer: Blog
-let server: Server
+let server: StartedServer
 let postId: string
 let commentId: string
 
-const start = () => group.start({ pageSnapshots: { file, version: '1' } })
-const readAll = async (from: Server): Promise<string> =>
+const openBlog = () => blogOn(riak, { clock, isSingleNode: false })
+
+const start = async () =>
+  startBlogServer(clock, await openBlog(), { pageSnapshots: { file, version: '1' } })
+const readAll = async (from: StartedServer): Promise<string> =>
   (await Promise.all(paths.map((path) => from.read(path)))).join()
 
 beforeEach(async () => {
-  group = new ServerGroup()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
   file = memoryFile()
-  writer = await group.openBlog()
-  postId = await group.publish(writer, 'Secret', ['sea', 'takeover'])
-  const boats = await group.publish(writer, 'Boats', ['sea'])
+  writer = await openBlog()
+  postId = await publishAndSettle(clock, writer, { title: 'Secret', tags: ['sea', 'takeover'] })
+  const boats = await publishAndSettle(clock, writer, { title: 'Boats', tags: ['sea'] })
   const comment = writer.comments.add(
     boats,
     { author: 'Ada', body: 'Libel' },
     { verdict: 'approved' },
   )
-  commentId = (await group.run(comment))?.comment.id ?? ''
+  commentId = (await clock.drive(comment))?.comment.id ?? ''
   await writer.changeSettings({ tagline: 'Bonn' }, 'ann')
-  await group.advance(20_000, 20_000)
+  await clock.elapse(20_000, 20_000)
   server = await start()
   await readAll(server)
-  await group.runWorkers(15_000)
+  await runServerJobs(clock, server.blog, 15_000)
   await readAll(server)
-  await group.runWorkers(90_000)
+  await runServerJobs(clock, server.blog, 90_000)
 })
 
 describe.each<[string, RegExp, () => Promise<unknown>]>([
-  ['an unpublished post', /Secret|takeover/, () => group.save(writer, postId, { status: 'draft' })],
+  [
+    'an unpublished post',
+    /Secret|takeover/,
+    () => saveAndSettle(clock, writer, postId, { status: 'draft' }),
+  ],
   [
     'a deleted comment',
     /Libel/,
-    () => group.run(writer.comments.moderate(commentId, 'deleted', 'ann')),
+    () => clock.drive(writer.comments.moderate(commentId, 'deleted', 'ann')),
   ],
   ['a removed tagline', /Bonn/, () => writer.changeSettings({ tagline: '' }, 'ann')],
 ])('%s is not served in a later outage', (_name, content, retract) => {
   async function expectEvicted(): Promise<void> {
-    await group.runWorkers(60_000)
-    group.outage = 'all'
+    await runServerJobs(clock, server.blog, 60_000)
+    riak.faults.makeUnavailable('get', 'queryIndex')
     // The second server has only the disk copies, as after a crash.
     for (const each of [server, await start()]) {
       expect(content.exec(await readAll(each))?.[0]).toBeUndefined()
@@ -76,21 +89,21 @@ describe.each<[string, RegExp, () => Promise<unknown>]>([
   test('by a server that was stopped at the time', async () => {
     await server.stop()
     await retract()
-    await group.advance(600_000, 600_000)
+    await clock.elapse(600_000, 600_000)
     server = await start()
     await expectEvicted()
   })
 
   test('by a server whose index queries fail', async () => {
     await retract()
-    group.outage = 'queries'
+    riak.faults.makeUnavailable('queryIndex')
     await expectEvicted()
   })
 })
 
 test('unchanged pages stay cached through a long outage', async () => {
-  group.outage = 'all'
-  await group.runWorkers(120_000)
+  riak.faults.makeUnavailable('get', 'queryIndex')
+  await runServerJobs(clock, server.blog, 120_000)
   for (const each of [server, await start()]) {
     for (const path of paths) expect((await each.app.request(path)).status, path).toBe(200)
   }

@@ -4,8 +4,11 @@ import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { subscriptionLink } from '../../../../src/web/http/comments/mail-link.ts'
 import { subscriberCountTtlMs } from '../../../../src/web/http/admin/common/subscriber-count.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
+import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
+import { publishAndSettle } from '../../../support/save-post.ts'
 import { sentForm } from '../../../support/sent-form.ts'
-import { ServerGroup } from '../../../support/server-group.ts'
+import { runServerJobs, startBlogServer } from '../../../support/server-jobs.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, testSecret, type TestApp } from '../../../support/test-app.ts'
 
@@ -266,11 +269,13 @@ test.each(['on', 'off'])('a notice confirms that the newsletter was turned %s', 
 })
 
 test('the home page and posts show a signup form while another server has the newsletter on', async () => {
-  const group = new ServerGroup()
-  const writer = await group.openBlog()
+  const clock = fakeClock()
+  const riak = memoryRiak(clock)
+  const openBlog = () => blogOn(riak, { clock, isSingleNode: false })
+  const writer = await openBlog()
   await writer.changeSettings({ title: 'Harbour' }, 'ada')
-  await group.publish(writer, 'Boats')
-  const server = await group.start({
+  await publishAndSettle(clock, writer, { title: 'Boats' })
+  const server = await startBlogServer(clock, await openBlog(), {
     config: {
       publicUrl: 'https://blog.example',
       trustProxy: 0,
@@ -279,8 +284,8 @@ test('the home page and posts show a signup form while another server has the ne
     },
   })
   for (const isOn of [false, true, false]) {
-    await group.run(writer.newsletter.setEnabled(isOn, 'ada'))
-    await group.runWorkers(30_000)
+    await clock.drive(writer.newsletter.setEnabled(isOn, 'ada'))
+    await runServerJobs(clock, server.blog, 30_000)
     for (const page of ['/', '/posts/boats']) {
       const html = await server.read(page)
       expect(html.includes('action="/subscribe"')).toBe(isOn)

@@ -3,54 +3,56 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
-import { ServerGroup } from '../../../../support/server-group.ts'
+import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
+import type { MemoryRiakKv } from '../../../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
+import { publishAndSettle, saveAndSettle } from '../../../../support/save-post.ts'
+import { runServerJobs, startBlogServer } from '../../../../support/server-jobs.ts'
 import { loadTestTemplates, type TemplateFiles } from '../../../../support/template-folder.ts'
 
-let group: ServerGroup
+let clock: FakeClock
+let riak: MemoryRiakKv
 let writer: Blog
 let secretId: string
+
+const openBlog = () => blogOn(riak, { clock, isSingleNode: false })
 
 const titles = (query: string): string =>
   `[{% query found = '${query}' %}({{ found.posts | map: 'title' | join: ',' }}){% endquery %}]`
 
-async function publish(input: PostInput): Promise<string> {
-  const { post } = await group.run(
-    writer.posts.create({ status: 'published', ...input }, { by: 'ann' }),
-  )
-  await group.run(writer.settle())
-  return post.id
-}
+const publish = (input: PostInput) => publishAndSettle(clock, writer, input)
 
 /** Starts a server on which no write is recent. */
 async function start(files: TemplateFiles, blog?: Blog) {
   const templates = loadTestTemplates(files)
   const render = vi.spyOn(templates, 'render')
-  const server = await group.start({ templates, ...(blog && { blog }) })
-  const get = (path = '/posts/boats') => group.run(Promise.resolve(server.app.request(path)))
+  const server = await startBlogServer(clock, blog ?? (await openBlog()), { templates })
+  const get = (path = '/posts/boats') => clock.drive(server.app.request(path))
   const read = async (path?: string) => (await get(path)).text()
   for (const _round of [1, 2]) {
     await read('/tags')
-    await group.advance(3_000, 1_000)
+    await clock.elapse(3_000, 1_000)
   }
   return { ...server, get, read, render }
 }
 
 beforeEach(async () => {
-  group = new ServerGroup()
-  writer = await group.openBlog()
+  clock = fakeClock()
+  riak = memoryRiak(clock)
+  writer = await openBlog()
   const properties = {
     starts: { type: 'string', format: 'date-time' },
     day: { type: 'string', format: 'date' },
   } as const
   const kinds = [{ name: 'event', schema: { type: 'object', title: 'Event', properties } }] as const
-  await group.run(writer.changeSettings({ kinds, timeZone: 'Asia/Tokyo' }, 'ann'))
+  await clock.drive(writer.changeSettings({ kinds, timeZone: 'Asia/Tokyo' }, 'ann'))
   // Neither is a neighbour of the other.
   for (const [at, title] of ['Ships', 'Boats', 'Rafts', 'Secret', 'Last'].entries()) {
     const tags = [title === 'Secret' ? 'news' : 'sea']
     const id = await publish({ title, tags, publishedAt: `2020-0${at + 1}-01T00:00:00Z` })
     if (title === 'Secret') secretId = id
   }
-  await group.advance(400_000, 400_000)
+  await clock.elapse(400_000, 400_000)
 })
 
 describe('an unpublished post leaves a query’s pages', () => {
@@ -60,7 +62,7 @@ describe('an unpublished post leaves a query’s pages', () => {
     const { read } = await start(files, writer)
     for (const path of ['/posts/boats', '/nothing'])
       expect(await read(path)).toContain('[(Secret)]')
-    await group.save(writer, secretId, { status: 'draft' })
+    await saveAndSettle(clock, writer, secretId, { status: 'draft' })
     for (const path of ['/posts/boats', '/nothing']) expect(await read(path)).toContain('[()]')
   })
 
@@ -68,9 +70,9 @@ describe('an unpublished post leaves a query’s pages', () => {
     const { get, read } = await start(files)
     expect(await read()).toContain('[(Secret)]')
     await get('/posts/secret')
-    await group.save(writer, secretId, { status: 'draft' })
+    await saveAndSettle(clock, writer, secretId, { status: 'draft' })
     let waitedMs = 0
-    for (; (await get('/posts/secret')).status === 200; waitedMs += 250) await group.advance(250)
+    for (; (await get('/posts/secret')).status === 200; waitedMs += 250) await clock.elapse(250)
     expect(await read()).toContain('[()]')
     expect(waitedMs).toBeLessThan(2_000)
   })
@@ -89,7 +91,7 @@ test('a publication renders only the pages whose content it changes', async () =
   await publish({ title: 'Sails', tags: ['sea'] })
   await readAll()
   expect(render).not.toHaveBeenCalled()
-  await group.advance(3_000, 1_000)
+  await clock.elapse(3_000, 1_000)
   await readAll()
   await publish({ title: 'Fresh', tags: ['news'] })
   expect((await readAll()).split('[(Fresh,Secret)]')).toHaveLength(3)
@@ -111,16 +113,16 @@ test.each<[string, PostInput, string, 'appears' | 'leaves']>([
   await publish({ title: 'Fair', ...input })
   const { get, read, render } = await start({ 'footer.liquid': titles(query) })
   const [before, after] = change === 'appears' ? ['[()]', '[(Fair)]'] : ['[(Fair)]', '[()]']
-  group.clock.jump(Date.parse(time) - group.clock.nowMs() - 4_000)
+  clock.jump(Date.parse(time) - clock.nowMs() - 4_000)
   expect(await read()).toContain(before)
   render.mockClear()
   // Virtual time passes while the first page is rendered.
-  group.clock.jump(Date.parse(time) - group.clock.nowMs() - 1_000)
+  clock.jump(Date.parse(time) - clock.nowMs() - 1_000)
   const cached = await get()
   expect(await cached.text()).toContain(before)
   expect(cached.headers.get('cache-control')).toContain('stale-while-revalidate=0')
   expect(render).not.toHaveBeenCalled()
-  group.clock.jump(Date.parse(time) - group.clock.nowMs())
+  clock.jump(Date.parse(time) - clock.nowMs())
   expect(await read()).toContain(after)
 })
 
@@ -128,8 +130,8 @@ describe('in an outage', () => {
   async function readAfterEdit(files: TemplateFiles): Promise<Response> {
     const { get, read } = await start(files, writer)
     expect(await read()).toContain('Secret')
-    await group.save(writer, secretId, { status: 'draft' })
-    group.outage = 'all'
+    await saveAndSettle(clock, writer, secretId, { status: 'draft' })
+    riak.faults.makeUnavailable('get', 'queryIndex')
     return get()
   }
 
@@ -179,8 +181,8 @@ describe('in an outage', () => {
   test('a block is omitted even if its post changes after the first stale response', async () => {
     const { blog, read } = await start({ 'footer.liquid': titles('tag=news') })
     await read()
-    group.outage = 'all'
-    await group.advance(130_000, 10_000)
+    riak.faults.makeUnavailable('get', 'queryIndex')
+    await clock.elapse(130_000, 10_000)
     expect(await read()).toMatch(/notice away.*\[\(Secret\)\]/s)
     blog.events.emit({
       kind: 'crosspost',
@@ -200,18 +202,18 @@ describe('in an outage', () => {
       return [...statuses]
     }
     await readAll()
-    await group.save(writer, secretId, { title: 'Renamed' })
-    await group.runWorkers(15_000)
-    group.outage = 'all'
-    expect(await group.run(readAll())).toEqual([200])
+    await saveAndSettle(clock, writer, secretId, { title: 'Renamed' })
+    await runServerJobs(clock, writer, 15_000)
+    riak.faults.makeUnavailable('get', 'queryIndex')
+    expect(await clock.drive(readAll())).toEqual([200])
   })
 
   test('a page that reads nothing else keeps its blocks', async () => {
     const { blog, read } = await start({ 'footer.liquid': titles('tag=news') })
     await read('/subscribe')
-    group.outage = 'all'
+    riak.faults.makeUnavailable('get', 'queryIndex')
     vi.spyOn(blog, 'health').mockResolvedValue({ isResponding: false, isSettled: false })
-    await group.advance(130_000, 10_000)
+    await clock.elapse(130_000, 10_000)
     expect(await read('/subscribe')).toMatch(/notice away.*\[\(Secret\)\]/s)
   })
 })
@@ -219,11 +221,11 @@ describe('in an outage', () => {
 test('a failed query omits its block, and the page lives one second', async () => {
   await publish({ title: 'Fair', kind: 'page' })
   const { get, read } = await start({ 'footer.liquid': titles('kind=page') + titles('tag=news') })
-  group.outage = 'queries'
+  riak.faults.makeUnavailable('queryIndex')
   const response = await get()
   expect(await response.text()).toContain('[][(Secret)]')
   expect(response.headers.get('cache-control')).toContain('max-age=1,')
-  group.outage = 'none'
-  await group.advance(1_000)
+  riak.faults.clear()
+  await clock.elapse(1_000)
   expect(await read()).toContain('[(Fair)][(Secret)]')
 })
