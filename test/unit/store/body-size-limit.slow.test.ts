@@ -2,17 +2,21 @@
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/common/limits.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { rounds, variants } from '../../support/rounds.ts'
 
 const bodyBytesMax = limits.postBodyBytesMax
 const by = 'ann'
 
 describe('the 900 KiB body limit', () => {
-  test.each([
-    ['quotation marks', '"'],
-    ['short lines', 'a\n'],
-    ['two-byte characters', 'é'],
-  ])('allows a full body of %s, with its history, and rejects one more byte', async (_of, char) => {
+  test.each(
+    variants(2, [
+      ['quotation marks', '"'],
+      ['two-byte characters', 'é'],
+      ['short lines', 'a\n'],
+    ] as const),
+  )('allows a full body of %s, with its history, and rejects one more byte', async (_of, char) => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const body = char.repeat(bodyBytesMax / new TextEncoder().encode(char).length)
@@ -30,6 +34,12 @@ describe('the 900 KiB body limit', () => {
 })
 
 test('two valid edits are merged even if the result exceeds the body limit', async () => {
+  const divisor = rounds(16, 1)
+  overrideLimits({
+    postBodyBytesMax: limits.postBodyBytesMax / divisor,
+    postBytesMax: limits.postBytesMax / divisor,
+    objectBytesMax: limits.objectBytesMax / divisor,
+  })
   const riak = memoryRiak()
   const blog = await blogOn(riak)
   const other = await blogOn(riak)
@@ -40,7 +50,7 @@ test('two valid edits are merged even if the result exceeds the body limit', asy
   )
   const basedOn = (revision: string) =>
     ({ by, ifMatch: revision.split('.'), mode: 'change' }) as const
-  const long = (char: string): string => `${char.repeat(bodyBytesMax - 100)}\n\n`
+  const long = (char: string): string => `${char.repeat(limits.postBodyBytesMax - 100)}\n\n`
   await blog.posts.save(post.id, { body: long('"') + middle }, basedOn(post.revision))
   const second = await other.posts.save(
     post.id,

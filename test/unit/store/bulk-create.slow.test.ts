@@ -40,13 +40,13 @@ describe('bulk-created posts', () => {
   test('are readable immediately but listed only after listMany', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    for (let n = 0; n < 200; n++) await createPost(blog, n)
+    for (let n = 0; n < 40; n++) await createPost(blog, n)
     expect(await listed(blog)).toBe(0)
     expect(await blog.posts.bySlug('post-7')).toMatchObject({ kind: 'post' })
     await blog.posts.flushListings()
-    expect(await listed(blog)).toBe(200)
+    expect(await listed(blog)).toBe(40)
     expect(await blog.listings.tags()).toHaveLength(8)
-    expect((await blog.listings.tags())[0]).toEqual({ tag: 'all', name: 'all', count: 200 })
+    expect((await blog.listings.tags())[0]).toEqual({ tag: 'all', name: 'all', count: 40 })
     expect(await blog.jobs.verify()).toEqual([])
   })
 
@@ -68,11 +68,12 @@ describe('bulk-created posts', () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const costs: number[] = []
+    const batch = rounds(80, 250)
     for (let round = 0; round < rounds(2, 4); round++) {
       const before = calls(riak)
-      for (let n = 0; n < 250; n++) await createPost(blog, round * 250 + n)
+      for (let n = 0; n < batch; n++) await createPost(blog, round * batch + n)
       await blog.posts.flushListings()
-      costs.push((calls(riak) - before) / 250)
+      costs.push((calls(riak) - before) / batch)
     }
     expect(Math.max(...costs)).toBeLessThanOrEqual(5)
   })

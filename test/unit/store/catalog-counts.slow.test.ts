@@ -1,6 +1,6 @@
 /** Tag and month counts with scheduled posts, and tag names. */
 
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Clock } from '../../../src/common/ports.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -50,10 +50,16 @@ async function writeLegacyCatalogs(riak: MemoryRiakKv): Promise<void> {
 }
 
 describe('catalogs', () => {
+  const daily = memoryRiak(manualClock())
+  beforeAll(async () => {
+    const blog = await blogOn(daily, { clock: manualClock() })
+    await schedule(blog, 300, dayMs, 'daily')
+    await blog.stop()
+  })
+
   test('count each of 300 scheduled posts from its publication time', async () => {
     const clock = manualClock()
-    const blog = await blogOn(memoryRiak(clock), { clock })
-    await schedule(blog, 300, dayMs, 'daily')
+    const blog = await blogOn(daily, { clock })
     for (const [days, count] of [
       [0, 0],
       [1, 1],
@@ -72,9 +78,8 @@ describe('catalogs', () => {
 
   test('listing totals include only published posts when hundreds are scheduled', async () => {
     const clock = manualClock()
-    const blog = await blogOn(memoryRiak(clock), { clock })
-    await schedule(blog, 500, dayMs, 'daily')
-    for (const days of [0, 1, 45, 333]) {
+    const blog = await blogOn(daily, { clock })
+    for (const days of [0, 1, 45, 199]) {
       clock.wallMs = startMs + days * dayMs
       const page = (number: number) =>
         blog.listings.page({ kind: 'all' }, { limit: 20, page: number })

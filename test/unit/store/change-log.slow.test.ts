@@ -7,6 +7,7 @@ import { dayMs } from '../../../src/common/time/time-zone.ts'
 import type { Blog, ChangeAudience, ChangeEntry, PostInput } from '../../../src/store/blog/blog.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { saveAndSettle } from '../../support/save-post.ts'
@@ -82,16 +83,18 @@ describe('the change feed', () => {
   })
 
   test('finds old timestamps in a large blog after an import, and otherwise in the daily audit', async () => {
+    // The comments exceed both a page of keys and the range of recent objects.
+    overrideLimits({ sweepPageKeys: 120 })
     const id = await create()
     const add = async (blog: Blog, body: string) =>
       (await blog.comments.add(id, { author: 'Ada', body }, { verdict: 'approved' }))!.comment.id
-    for (let batch = 0; batch < 21; batch++)
+    for (let batch = 0; batch < 3; batch++)
       await clock.drive(
         Promise.all(Array.from({ length: 50 }, (_, n) => add(writer, `${batch}.${n}`))),
       )
     clock.advance(60_000)
-    const client = follow('all', 1_000)
-    expect(await client.sync()).toHaveLength(1_051)
+    const client = follow('all')
+    expect(await client.sync()).toHaveLength(151)
 
     const past = await openBlog(-30 * dayMs)
     await writer.importRuns.begin()

@@ -7,6 +7,7 @@ import {
   queueCountMax,
   queueCountMs,
 } from '../../../src/store/objects/index-pagination.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
@@ -52,6 +53,7 @@ async function setUp(count: number): Promise<Fixture> {
 }
 
 test('a queue search stops at its read limit and resumes from the cursor', async () => {
+  overrideLimits({ queueSearchedMax: 120 })
   const { blog, riak } = await setUp(limits.queueSearchedMax + 100)
   const before = riak.counts()['get']!
   const first = await blog.comments.queue({ status: 'spam', limit: 50, find: 'needle' })
@@ -64,14 +66,14 @@ test('a queue search stops at its read limit and resumes from the cursor', async
   const second = await blog.comments.queue(rest)
   expect(second.comments.map(({ id }) => id)).toEqual([commentId(0)])
   expect(second.next).toBeNull()
-}, 60_000)
+})
 
 test('a queue search on a slow store stops at its time limit and resumes from the cursor', async () => {
-  const { blog, cost } = await setUp(300)
-  cost.ms = 20
+  const { blog, cost } = await setUp(130)
+  cost.ms = 50
   const first = await blog.comments.queue({ status: 'spam', limit: 50, find: 'needle' })
   expect(first.next).not.toBeNull()
-  expect(first.searched).toBeLessThan(300)
+  expect(first.searched).toBeLessThan(130)
   cost.ms = 0
   const rest = { status: 'spam' as const, limit: 50, find: 'needle', cursor: first.next! }
   expect((await blog.comments.queue(rest)).comments).toHaveLength(1)

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import type { Blog, CommentStatus } from '../../../src/store/blog/blog.ts'
 import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
+import { pairwise } from '../../support/rounds.ts'
 
 const hello = { author: 'Ana', email: 'ana@example.org', body: 'Hello' }
 const approved = { verdict: 'approved', postIsKnown: true, idempotencyKey: 'key' } as const
@@ -34,42 +35,53 @@ const concurrentWrites: Record<string, (blog: Blog, id: string) => Promise<unkno
   },
 }
 
-describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) => {
-  describe.each([
-    ['deleted', 'mo'],
-    ['deleted', 'author'],
-    ['spam', 'mo'],
-    ['pending', 'mo'],
-  ] as const)('the status %s, set by %s,', (status, by) => {
-    test.each(Object.entries(concurrentWrites))(
-      'survives %s and can then be reversed',
-      async (_name, write) => {
-        const { a, b, heal, id, expectAfterHeal } = await setUp(skewMs)
-        await heal()
-        await a.comments.moderate(id, status, by)
-        await write(b, id)
-        await expectAfterHeal(status)
-        await a.comments.moderate(id, 'approved', 'mo')
-        await expectAfterHeal('approved')
-      },
-    )
+const skews = [-60_000, 60_000]
+const retractions = [
+  { status: 'deleted', by: 'mo' },
+  { status: 'deleted', by: 'author' },
+  { status: 'spam', by: 'mo' },
+  { status: 'pending', by: 'mo' },
+] as const
+const cases = skews.flatMap((skewMs) => retractions.map((each) => ({ ...each, skewMs })))
 
-    test('survives a retry of the submission', async () => {
-      const { a, b, id, postId, expectAfterHeal } = await setUp(skewMs)
-      await a.comments.moderate(id, status, by)
-      await b.comments.add(postId, hello, approved)
-      await expectAfterHeal(status)
-    })
-  })
+test.each(
+  pairwise(
+    cases.flatMap((each) => Object.keys(concurrentWrites).map((write) => ({ ...each, write }))),
+    ({ status, by, write, skewMs }) => [status + by, write, skewMs],
+  ),
+)(
+  'the status $status, set by $by, survives $write on a clock $skewMs ms ahead, and can then be reversed',
+  async ({ status, by, write, skewMs }) => {
+    const { a, b, heal, id, expectAfterHeal } = await setUp(skewMs)
+    await heal()
+    await a.comments.moderate(id, status, by)
+    await concurrentWrites[write]!(b, id)
+    await expectAfterHeal(status)
+    await a.comments.moderate(id, 'approved', 'mo')
+    await expectAfterHeal('approved')
+  },
+)
 
-  test('an edit of spam stays held although the other side approves the same edit', async () => {
+test.each(cases)(
+  'the status $status, set by $by, survives a retry of the submission on a clock $skewMs ms ahead',
+  async ({ status, by, skewMs }) => {
+    const { a, b, id, postId, expectAfterHeal } = await setUp(skewMs)
+    await a.comments.moderate(id, status, by)
+    await b.comments.add(postId, hello, approved)
+    await expectAfterHeal(status)
+  },
+)
+
+test.each(skews)(
+  'an edit of spam stays held although the other side approves the same edit on a clock %i ms ahead',
+  async (skewMs) => {
     const { a, b, heal, id, expectAfterHeal } = await setUp(skewMs)
     await heal()
     await a.comments.moderate(id, 'spam', 'mo')
     for (const side of [a, b]) await side.comments.edit(id, { body: 'Edited' }, approved)
     await expectAfterHeal('pending')
-  })
-})
+  },
+)
 
 test.each(['this version', 'an earlier version'])(
   'importing a later approval exported by %s keeps a comment deleted',

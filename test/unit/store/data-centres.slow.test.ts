@@ -8,7 +8,7 @@ import {
 } from '../../../src/store/ring/data-centres.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -29,10 +29,14 @@ function heartbeatStore() {
 /** North and south, and the link between them. */
 function openWorld(aheadMs = 0) {
   const clock = fakeClock()
-  const northClock: FakeClock = { ...clock, nowMs: () => clock.nowMs() + aheadMs }
   const [northStore, southStore] = [heartbeatStore(), heartbeatStore()]
   const log = recordingLog()
-  const north = new DataCentres({ localName: 'north', clock: northClock, log, marks: northStore })
+  const north = new DataCentres({
+    localName: 'north',
+    clock: clock.skewed(aheadMs),
+    log,
+    marks: northStore,
+  })
   const south = new DataCentres({ localName: 'south', clock, log, marks: southStore })
   const world = {
     clock,
@@ -96,12 +100,6 @@ test('a process without a data centre name reports a stalled data centre and ign
 
 test('a remote post written during a 30-hour partition is listed within minutes of replicating', async () => {
   const clock = fakeClock()
-  const advance = async (ms: number, stepMs = minuteMs / 2): Promise<void> => {
-    for (let at = 0; at < ms; at += stepMs) {
-      clock.advance(stepMs)
-      for (let turn = 0; turn < 30; turn++) await new Promise((next) => setImmediate(next))
-    }
-  }
   const riak = memoryRiak(clock)
   const start = async (centre: string): Promise<Blog> => {
     const blog = await blogOn(riak, { clock, centre, isSingleNode: false })
@@ -116,7 +114,7 @@ test('a remote post written during a 30-hour partition is listed within minutes 
   south.sweeper.start()
   // North's heartbeats arrive while it is running.
   const north = await start('north')
-  await advance(5 * minuteMs)
+  await clock.elapse(5 * minuteMs, minuteMs / 2)
   north.ring.stop()
 
   const remote = memoryRiak(clock, 2)
@@ -129,12 +127,12 @@ test('a remote post written during a 30-hour partition is listed within minutes 
     { title: 'Late', status: 'published' },
     { by: 'ann' },
   )
-  await advance(30 * hourMs, 10 * minuteMs)
+  await clock.elapse(30 * hourMs, hourMs)
   const { post } = await writing
   await remote.replicateTo(riak, ({ type }) => type === 'revisions' || type === 'posts')
   void north.ring.start()
   // Longer steps would outlast the sweeper's lease.
-  await advance(5 * minuteMs, 5_000)
+  await clock.elapse(5 * minuteMs, 5_000)
   const { entries } = await south.listings.page({ kind: 'all' }, { limit: 5 })
   expect(entries).toMatchObject([{ id: post.id }])
 })

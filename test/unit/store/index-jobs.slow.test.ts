@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import type { JsonValue } from '../../../src/common/encoding/json.ts'
 import { limits } from '../../../src/common/limits.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import type { IndexPage } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -16,17 +17,18 @@ const site = 'blog'
 
 type Modules = 'registered' | 'none'
 
-async function setUp(modules: Modules): Promise<{
-  readonly riak: MemoryRiakKv
-  readonly blog: Blog
-  readonly ids: string[]
-}> {
-  const riak = memoryRiak(realClock(), 1, modules)
-  const clock = patientClock()
-  // Shortens the pause before `verify` checks a difference again.
-  const after: typeof clock.after = (ms, task) => clock.after(ms === recheckDelayMs ? 10 : ms, task)
-  const blog = await blogOn(riak, { clock: { ...clock, after } })
-  const ids: string[] = []
+const patient = patientClock()
+/** Shortens the pause before `verify` checks a difference again. */
+const clock: Clock = {
+  ...patient,
+  after: (ms, task) => patient.after(ms === recheckDelayMs ? 10 : ms, task),
+}
+
+const fixture = memoryRiak()
+const ids: string[] = []
+
+beforeAll(async () => {
+  const blog = await blogOn(fixture)
   for (let n = 0; n < 12; n++) {
     const { post } = await blog.posts.create(
       {
@@ -41,7 +43,15 @@ async function setUp(modules: Modules): Promise<{
     await blog.comments.add(post.id, { author: 'a', body: `c ${n}` }, { verdict: 'approved' })
   }
   await blog.settle()
-  return { riak, blog, ids }
+  await blog.stop()
+})
+
+async function setUp(
+  modules: Modules,
+): Promise<{ readonly riak: MemoryRiakKv; readonly blog: Blog }> {
+  const riak = memoryRiak(realClock(), 1, modules)
+  riak.copyFrom(fixture)
+  return { riak, blog: await blogOn(riak, { clock }) }
 }
 
 /** Overwrites a listing object with `text`, or deletes it if `text` is undefined. */
@@ -72,7 +82,7 @@ describe.each([
     }
     const queryIndex: Hooks['queryIndex'] = (next, { type, field }) =>
       field === '$bucket' ? (known.get(type) ?? next()) : next()
-    const blog = await blogOn(interceptRiak(riak, { queryIndex }))
+    const blog = await blogOn(interceptRiak(riak, { queryIndex }), { clock })
     expect(await blog.jobs.verify()).toEqual([])
   })
 
@@ -120,7 +130,7 @@ describe.each([
   })
 
   test('verify reports a missing slug and thread, and rebuild repairs them', async () => {
-    const { riak, blog, ids } = await setUp(modules)
+    const { riak, blog } = await setUp(modules)
     for (const at of [
       { type: 'slugs', bucket: site, key: 'post-3' },
       { type: 'threads', bucket: site, key: ids[4]! },
@@ -181,15 +191,15 @@ describe.each([
     const queryIndex: Hooks['queryIndex'] = (next, { type, field }) =>
       field === '$bucket' ? (known.get(type) ?? next()) : next()
     const late = interceptRiak(riak, { queryIndex })
-    const healthy = await blogOn(late)
+    const healthy = await blogOn(late, { clock })
     expect((await healthy.jobs.verify()).map(({ kind }) => kind)).toContain('extra')
     riak.setHealth(2, 3)
-    const degraded = await blogOn(late, { isSingleNode: false })
+    const degraded = await blogOn(late, { clock, isSingleNode: false })
     expect((await degraded.jobs.verify()).filter(({ kind }) => kind === 'extra')).toEqual([])
   })
 
   test('rebuild removes no entries while nodes are down', async () => {
-    const { riak, ids } = await setUp(modules)
+    const { riak } = await setUp(modules)
     const blog = await blogOn(riak, { isSingleNode: false })
     riak.setHealth(2, 3)
     // A primary that came back empty: one source is not found, at any quorum.
@@ -236,7 +246,7 @@ describe.each([
   })
 
   test('an unreadable post is reported and keeps its listing entries', async () => {
-    const { riak, blog, ids } = await setUp(modules)
+    const { riak, blog } = await setUp(modules)
     const at = { type: 'posts', bucket: site, key: ids[0]! }
     const stored = (await riak.get(at))!
     const value = new TextEncoder().encode('{"schema":2}')
@@ -275,7 +285,7 @@ describe.each([
   })
 
   test('rebuild resolves the siblings of a post', async () => {
-    const { riak, blog, ids } = await setUp(modules)
+    const { riak, blog } = await setUp(modules)
     const at = { type: 'posts', bucket: site, key: ids[3]! }
     const before = (await riak.get(at))!
     const post = await blog.posts.read(ids[3]!)
@@ -335,7 +345,7 @@ describe('MapReduce on a stale replica', () => {
   )
 
   test('outdated rows cause no differences and no writes', async () => {
-    const { riak, ids } = await setUp('registered')
+    const { riak } = await setUp('registered')
     let staleRows = 0
     const stale = interceptRiak(riak, {
       async mapReduce(next) {
@@ -349,7 +359,7 @@ describe('MapReduce on a stale replica', () => {
         })
       },
     })
-    const blog = await blogOn(stale)
+    const blog = await blogOn(stale, { clock })
     const puts = riak.counts()['put']
     expect(await blog.jobs.verify()).toEqual([])
     expect(await blog.jobs.rebuild()).toEqual({ posts: 12, written: 0 })

@@ -8,6 +8,7 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { recheckDelayMs } from '../../../src/store/maintenance/index-verify.ts'
 import { useIndexRanges } from '../../support/index-ranges.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
 
@@ -66,7 +67,8 @@ test('an intact listing is read once, however many ranges of posts there are', a
 })
 
 test('finds a tombstone that hides an entry in another segment, and reports a miscounted segment once', async () => {
-  const { riak, blog, ids } = await setUp(150)
+  overrideLimits({ segmentBytesMax: 16_384 })
+  const { riak, blog, ids } = await setUp(40)
   const id = ids[0]!
   const directory = await editEntries(riak, 'indexes', 'all', (entries) => {
     const sort = sortKey(Date.UTC(2016, 0), id)
@@ -81,7 +83,7 @@ test('finds a tombstone that hides an entry in another segment, and reports a mi
     entries.filter((entry) => !lost.includes(entry.id)),
   )
   await expectRepair(blog, ['stale ', ...lost.map((each) => `missing ${each}`)])
-}, 60_000)
+})
 
 test('finds two entries whose versions were swapped', async () => {
   const { riak, blog, ids } = await setUp(2)

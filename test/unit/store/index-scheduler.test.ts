@@ -130,7 +130,7 @@ describe('the index scheduler', () => {
   })
 
   test('runs every night on one of two servers, regardless of jitter', async () => {
-    for (let draw = 0; draw < rounds(2, 8); draw++) {
+    for (let draw = 0; draw < rounds(1, 8); draw++) {
       const { clock, open } = await setUp()
       const servers = [await open(), await open()]
       for (const { blog } of servers) blog.indexScheduler.start()

@@ -14,6 +14,7 @@ import { Objects } from '../../../src/store/objects/objects.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 
@@ -194,21 +195,22 @@ describe('ListingWriter', () => {
     expect(stored.map(({ clock }) => clock)).toEqual([2_000, 1_000])
   })
 
-  test('splits 2,000 unordered entries into segments without losing or miscounting any', async () => {
+  test('splits 400 unordered entries into segments without losing or miscounting any', async () => {
+    overrideLimits({ segmentBytesMax: 16_384 })
     const riak = memoryRiak()
     const one = openServer(riak)
-    const order = Array.from({ length: 2_000 }, (_, n) => (n * 769) % 2_000)
-    for (let at = 0; at < order.length; at += 250) {
-      const batch = order.slice(at, at + 250)
+    const order = Array.from({ length: 400 }, (_, n) => (n * 169) % 400)
+    for (let at = 0; at < order.length; at += 50) {
+      const batch = order.slice(at, at + 50)
       await Promise.all(batch.map((n) => one.writer.put('all', buildEntry(n), 'cached')))
     }
-    expect(new Set(await idsIn(one)).size).toBe(2_000)
+    expect(new Set(await idsIn(one)).size).toBe(400)
     const directory = await one.reader.directory('all', 'edit')
     expect(directory.segments.length).toBeGreaterThan(5)
     const { page } = await one.reader.page('all', { order: 'descending', limit: 20 })
-    expect(page.total).toBe(2_000)
+    expect(page.total).toBe(400)
     expect(page.entries.map(({ id }) => id)).toEqual(
-      Array.from({ length: 20 }, (_, n) => buildEntry(1_999 - n).id),
+      Array.from({ length: 20 }, (_, n) => buildEntry(399 - n).id),
     )
     for (const key of await riak.listKeys({ type: 'indexes', bucket: 'blog' })) {
       const found = await riak.get({ type: 'indexes', bucket: 'blog', key })
@@ -218,35 +220,39 @@ describe('ListingWriter', () => {
     }
   })
 
-  test('stays within the object size limit when 10 MB of entries arrive together', async () => {
+  test('stays within the object size limit when three times as many bytes arrive together', async () => {
+    overrideLimits({ segmentBytesMax: 4_096, objectBytesMax: 49_152 })
     const riak = memoryRiak()
     const one = openServer(riak)
-    const large = Array.from({ length: 320 }, (_, n) => {
+    const large = Array.from({ length: 64 }, (_, n) => {
       const entry = buildEntry(n)
-      return { ...entry, data: { ...entry.data!, summary: `${n}`.padEnd(32_000, 'x') } }
+      return { ...entry, data: { ...entry.data!, summary: `${n}`.padEnd(2_000, 'x') } }
     })
     await Promise.all(large.map((entry) => one.writer.put('all', entry, 'cached')))
-    expect(await idsIn(one)).toHaveLength(320)
+    expect(await idsIn(one)).toHaveLength(64)
     const { page } = await one.reader.page('all', { order: 'descending', limit: 1 })
-    expect(page.total).toBe(320)
+    expect(page.total).toBe(64)
   })
 
   test('loses no entries when two servers write and split a listing concurrently', async () => {
-    const riak = memoryRiak()
-    const servers = [openServer(riak), openServer(riak)]
+    overrideLimits({ segmentBytesMax: 16_384 })
+    const clock = fakeClock()
+    const riak = memoryRiak(clock)
+    const servers = [openServer(riak, clock), openServer(riak, clock)]
     const writing = servers.map(async ({ writer }, side) => {
-      for (let at = 0; at < 600; at += 40) {
+      for (let at = 0; at < 140; at += 20) {
         await Promise.all(
-          Array.from({ length: 40 }, (_, n) =>
+          Array.from({ length: 20 }, (_, n) =>
             writer.put('all', buildEntry((at + n) * 2 + side), 'cached'),
           ),
         )
       }
     })
-    await Promise.all(writing)
+    await clock.drive(Promise.all(writing), 40)
     // The next write relocates any misplaced entries.
-    await servers[0]!.writer.put('all', buildEntry(5_000), 'fresh')
-    expect(new Set(await idsIn(servers[1]!)).size).toBe(1_201)
+    await clock.drive(servers[0]!.writer.put('all', buildEntry(5_000), 'fresh'), 40)
+    expect(new Set(await idsIn(servers[1]!)).size).toBe(281)
+    expect((await servers[1]!.reader.directory('all', 'edit')).segments.length).toBeGreaterThan(5)
     for (const key of await riak.listKeys({ type: 'indexes', bucket: 'blog' })) {
       const found = await riak.get({ type: 'indexes', bucket: 'blog', key })
       expect(found?.siblings.length).toBeLessThanOrEqual(10)

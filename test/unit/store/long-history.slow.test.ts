@@ -7,12 +7,15 @@ import { normaliseFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { newPost, posts } from '../../../buckets/posts/bucket.ts'
 import { makeRevision, revisions, type Revision } from '../../../buckets/posts/schema.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { rounds } from '../../support/rounds.ts'
 import { savePost, useHiddenVersions } from '../../support/save-post.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
-const saves = 2_200
+const scaledLimits = { mergeBaseReadsMax: rounds(100, 2_000), postAncestorsMax: rounds(25, 500) }
+const saves = Math.round(scaledLimits.mergeBaseReadsMax * 1.1)
 const current = { body: `Score: ${saves}`, summary: '', tags: [], status: 'published' } as const
 const initial = { summary: 'Old', tags: ['a', 'b'], aliases: ['x', 'y'], pinned: true }
 
@@ -46,6 +49,7 @@ beforeAll(async () => {
 })
 
 async function setUp() {
+  overrideLimits(scaledLimits)
   const riak = memoryRiak()
   riak.copyFrom(fixture)
   const blog = await blogOn(riak)

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 
 import { toShortHash } from '../../../buckets/media/urls.ts'
+import { limits } from '../../../src/common/limits.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { readMediaBytes } from '../../support/read-media-bytes.ts'
@@ -21,9 +23,13 @@ async function storeWithout(field: string, riak: RiakKv, hash: string): Promise<
 }
 
 describe('media files', () => {
-  test.each([0, 1, 983_040, 983_041, 3_000_000])(
-    'a %i-byte file round-trips in full and by range',
-    async (size) => {
+  test.each([
+    ...[0, 1, 1_000, 1_001, 3_050].map((size) => [size, 1_000] as const),
+    [limits.mediaChunkBytesMax + 1, limits.mediaChunkBytesMax] as const,
+  ])(
+    'a %i-byte file in chunks of %i bytes round-trips in full and by range',
+    async (size, chunkBytes) => {
+      overrideLimits({ mediaChunkBytesMax: chunkBytes })
       const blog = await blogOn(memoryRiak())
       const bytes = imageBytes(size)
       const { file, isNew } = await blog.media.put({ ...metadata, bytes })
@@ -37,7 +43,7 @@ describe('media files', () => {
       const opened = (await blog.media.open(file.hash))!
       for (const [start, end] of [
         [0, 1],
-        [983_039, 983_042],
+        [chunkBytes - 1, chunkBytes + 2],
         [1, size],
         [size - 1, size],
       ] as const) {
@@ -50,12 +56,13 @@ describe('media files', () => {
   )
 
   test('a range read fetches only the chunks that it needs', async () => {
+    overrideLimits({ mediaChunkBytesMax: 1_000 })
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(5_000_000) })
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(5_000) })
     const opened = (await blog.media.open(file.hash))!
     const before = riak.counts()['get'] ?? 0
-    for await (const piece of opened.bytes(3_000_000, 3_000_010)) expect(piece.length).toBe(10)
+    for await (const piece of opened.bytes(3_050, 3_060)) expect(piece.length).toBe(10)
     expect((riak.counts()['get'] ?? 0) - before).toBe(1)
   })
 
@@ -93,19 +100,20 @@ describe('media files', () => {
   })
 
   test('a corrupt chunk fails the stream before its end', async () => {
+    overrideLimits({ mediaChunkBytesMax: 1_000 })
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    const { hash } = (await blog.media.put({ ...metadata, bytes: imageBytes(2_000_000) })).file
+    const { hash } = (await blog.media.put({ ...metadata, bytes: imageBytes(2_050) })).file
     const at = { type: 'media', bucket: 'blog', key: `${hash}/1` }
     const { context } = (await riak.get(at))!
-    const bytes = { value: new Uint8Array(983_040), contentType: 'application/octet-stream' }
+    const bytes = { value: new Uint8Array(1_000), contentType: 'application/octet-stream' }
     await riak.put(at, bytes, { context })
     let received = 0
     const read = async (): Promise<void> => {
       for await (const piece of (await blog.media.open(hash))!.bytes()) received += piece.length
     }
     await expect(read()).rejects.toMatchObject({ code: 'BLOG_UNREADABLE_VALUE' })
-    expect(received).toBeLessThan(2_000_000)
+    expect(received).toBeLessThan(2_050)
   })
 })
 

@@ -9,6 +9,7 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { requests } from '../../support/filled-blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const wall = { nowMs: 0 }
 const clock: Clock = { ...realClock(), nowMs: () => wall.nowMs }
@@ -76,7 +77,7 @@ describe('months in a time zone', () => {
           expect(found.next === null).toBe(page * 40 >= posts.length)
         }
       }),
-      { numRuns: 40 },
+      { numRuns: rounds(20, 40) },
     )
   }, 120_000)
 

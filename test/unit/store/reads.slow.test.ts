@@ -1,12 +1,14 @@
 /** A page costs a constant number of requests, whatever the number of posts. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { Directory } from '../../../buckets/listings/listing-schema.ts'
+import { parseJsonBytes } from '../../../src/common/encoding/json.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { fill, type Filled, requests } from '../../support/filled-blog.ts'
 import { isFullRun, rounds } from '../../support/rounds.ts'
 
 const small = 10
-const large = rounds(2_000, 10_000)
+const large = rounds(600, 10_000)
 /** The page in the middle, at ten posts a page. */
 const middle = large / 20
 
@@ -69,6 +71,9 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
       expect(page.total).toBe(large)
     })
     expect(cost).toBeLessThanOrEqual(4)
+    const directory = await riak.get({ type: 'indexes', bucket: 'blog', key: 'all' })
+    const { segments } = parseJsonBytes(directory!.siblings[0]!.value) as Directory<unknown>
+    expect(segments.length).toBeGreaterThan(4)
   })
 
   test('following the cursors returns every post once', async () => {

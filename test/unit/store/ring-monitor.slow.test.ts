@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import {
   ignoreUnsettled,
@@ -9,8 +9,8 @@ import {
 import { assessSettled } from '../../../src/cli/commands/checks/ring.ts'
 import { explainUnsettled } from '../../../src/cli/commands/checks/unsettled.ts'
 import { limits } from '../../../src/common/limits.ts'
-import type { Clock } from '../../../src/common/ports.ts'
 import { ringWaitMs, ringFirstWaitMs } from '../../../src/store/ring/ring-monitor.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -18,6 +18,7 @@ import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { fakeRing, onRing, type FakeRing } from '../../support/fake-ring.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
+import { rounds, variants } from '../../support/rounds.ts'
 
 const stops: (() => void)[] = []
 afterEach(() => {
@@ -26,9 +27,8 @@ afterEach(() => {
 
 const minuteMs = 60_000
 
-async function turns(count = 30): Promise<void> {
-  for (let turn = 0; turn < count; turn++) await new Promise((next) => setImmediate(next))
-}
+// The first probe finds every node of these small rings. `ring-view.slow.test.ts` covers later discoveries.
+beforeEach(() => overrideLimits({ ringExploredKeys: 1 }))
 
 interface Fixture {
   readonly clock: FakeClock
@@ -59,9 +59,8 @@ function setUp(nodes: readonly string[] = ['n1', 'n2', 'n3']): Fixture {
   const probed: string[] = []
   const open: Fixture['open'] = async (options = {}) => {
     const log = recordingLog()
-    const skewed: Clock = { ...clock, nowMs: () => clock.nowMs() + (options.skewMs ?? 0) }
     const blog = await blogOn(options.riak ?? onRing(riak, ring, probed), {
-      clock: skewed,
+      clock: clock.skewed(options.skewMs ?? 0),
       log,
       isSingleNode: false,
       site: options.site ?? 'blog',
@@ -76,12 +75,7 @@ function setUp(nodes: readonly string[] = ['n1', 'n2', 'n3']): Fixture {
       isSettled: () => blog.ring.state().isSettled,
     }
   }
-  const advance = async (ms: number): Promise<void> => {
-    for (let at = 0; at < ms; at += 2_500) {
-      clock.advance(Math.min(2_500, ms - at))
-      await turns()
-    }
-  }
+  const advance = (ms: number) => clock.elapse(ms, 2_500)
   return { clock, riak, ring, probed, open, advance }
 }
 
@@ -105,7 +99,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
     expect(isSettled()).toBe(false)
     expect(blog.ring.state()).toMatchObject({ nodes: ['n1', 'n2', 'n3'] })
     expect(blog.ring.state().fallbacks).toBeGreaterThan(0)
-    await advance(20 * minuteMs)
+    await advance(rounds(7, 20) * minuteMs)
     expect(isSettled()).toBe(false)
     ring.down.delete('n3')
     await advance(4.5 * minuteMs)
@@ -199,8 +193,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
     expect(isSettled()).toBe(true)
     await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
     ring.down.clear()
-    clock.advance(limits.unsettledMs + 10_000)
-    await turns()
+    await clock.elapse(limits.unsettledMs + 10_000, Infinity)
     const miss = () => blog.comments.read(blog.posts.freshId())
     const before = probed.length
     await miss()
@@ -229,7 +222,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
     clock.advance(1)
     riak.faults.inject({ call: 'preflist', times: Infinity }, { kind: 'delay', delayMs: 3_000 })
     const result = unknownSlug(blog).catch((error: unknown) => error)
-    await turns()
+    await clock.elapse(1)
     clock.advance(ringWaitMs)
     await expect(result).resolves.toEqual(unsettledError)
     expect(isSettled()).toBe(true)
@@ -265,7 +258,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
     riak.faults.inject({ call: 'preflist', times: Infinity }, { kind: 'delay', delayMs: 60_000 })
     const blog = await blogOn(onRing(riak, ring), { clock, isSingleNode: false })
     const started = blog.ring.start()
-    await turns()
+    await clock.elapse(1)
     clock.advance(ringFirstWaitMs)
     await started
     expect(blog.ring.state()).toEqual({ isSettled: false })
@@ -288,7 +281,7 @@ describe('evidence for "not found"', () => {
     return answered.length
   }
 
-  test.each(five)(
+  test.each(variants(2, five))(
     'every missing key is reported absent while %s of five nodes is down, and after it returns',
     async (node) => {
       const { ring, open, advance } = setUp(five)
@@ -492,7 +485,7 @@ describe('sharing node failures between servers', () => {
     let writes = 0
     const beforePut = ({ key }: { key: string }) => void (writes += Number(key === 'ring/trouble'))
     await open({ riak: interceptRiak(onRing(riak, ring), { beforePut }) })
-    await advance(10 * minuteMs)
+    await advance(rounds(3, 10) * minuteMs)
     expect(await readWatermark(riak)).toBeUndefined()
     expect(riak.counts()['put']).toBe(0)
     ring.down.add('n1')
@@ -503,7 +496,7 @@ describe('sharing node failures between servers', () => {
     expect(writes).toBeGreaterThan(5)
     expect(writes).toBeLessThanOrEqual(12)
     const other = await open()
-    await advance(30 * minuteMs)
+    await advance(rounds(7, 30) * minuteMs)
     expect(other.isSettled()).toBe(true)
     expect(riak.counts()['put']).toBe(putCount)
   })

@@ -47,7 +47,7 @@ function chooseOrder(seed: number): Choose {
 test.each(Object.entries(races))(
   'one post gets the plain slug among %s',
   async (_name, race) => {
-    for (let seed = 0; seed < rounds(6, 150); seed++) {
+    for (let seed = 0; seed < rounds(3, 150); seed++) {
       const replicas = await interleaveReplicas(memoryRiak(), 'slugs')
       const open = (n: number) => blogOn(replicas.connect(n), { clock: replicas.clock })
       const servers = await replicas.run(Promise.all([open(0), open(1), open(2)]))

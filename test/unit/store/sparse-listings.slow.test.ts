@@ -124,17 +124,17 @@ describe('a thread with many rejected comments', () => {
 })
 
 describe('a listing of posts', () => {
-  const createPosts = (blog: Blog, length: number) =>
+  const createPosts = (blog: Blog, length: number, tags: readonly string[] = []) =>
     Promise.all(
       Array.from({ length }, (_, n) => {
         const publishedAt = new Date(Date.UTC(2020, 0, 20, -n)).toISOString()
-        return createPost(blog, { title: `Post ${n}`, author: 'ana', tags: ['sea'], publishedAt })
+        return createPost(blog, { title: `Post ${n}`, author: 'ana', tags, publishedAt })
       }),
     )
 
   test('has full pages after most posts were deleted or unpublished', async () => {
     const blog = await blogOn(memoryRiak())
-    const posts = await createPosts(blog, 36)
+    const posts = await createPosts(blog, 36, ['sea'])
     const remaining = toIds(posts.filter((_, n) => n % 6 === 5))
     await Promise.all(
       posts
@@ -164,7 +164,7 @@ describe('a listing of posts', () => {
   test('returns each post once if new dates empty many segments between two pages', async () => {
     const blog = await blogOn(memoryRiak())
     overrideLimits({ segmentBytesMax: 64 })
-    const posts = await createPosts(blog, 40)
+    const posts = await createPosts(blog, 30)
     await blog.settle()
     let page = await blog.listings.query({ limit: 1 })
     const found = toIds(page.posts)

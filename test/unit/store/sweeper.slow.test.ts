@@ -3,6 +3,7 @@ import type { CausalContext } from '../../../src/riak/riak-kv.ts'
 import { systemActors } from '../../../src/common/blog/reserved-names.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Location } from '../../../src/common/cluster/location.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { corruptObject } from '../../support/corrupt-object.ts'
@@ -142,6 +143,7 @@ describe('the sweeper', () => {
   })
 
   test('stops after the current batch', async () => {
+    overrideLimits({ sweepBatch: 8 })
     const fixture = await setUp()
     const count = 3 * limits.sweepBatch
     for (let n = 0; n < count; n++) {
@@ -250,11 +252,12 @@ describe('the sweeper', () => {
   })
 
   test('finds nothing to repair in a segmented listing with a leftover duplicate entry', async () => {
+    overrideLimits({ segmentBytesMax: 8_192 })
     const riak = memoryRiak()
     const first = await blogOn(riak)
     const long = 'A summary that fills a segment soon. '.repeat(20)
     await Promise.all(
-      Array.from({ length: 400 }, (_, n) =>
+      Array.from({ length: 40 }, (_, n) =>
         first.posts.create(
           { title: `Post ${n}`, summary: long, tags: ['many'], status: 'published' },
           { by: 'ann' },
@@ -284,7 +287,7 @@ describe('the sweeper', () => {
     const second = await blogOn(riak)
     const before = riak.counts()['put']
     const swept = await second.sweeper.sweepOnce(0)
-    expect(swept).toEqual({ seen: 400, healed: 0 })
+    expect(swept).toEqual({ seen: 40, healed: 0 })
     await second.settle()
     // Only the sweep watermark may be written.
     expect(riak.counts()['put']! - before!).toBeLessThanOrEqual(1)

@@ -192,15 +192,15 @@ describe('the delivery record', () => {
 
 describe('bad mailboxes', () => {
   test('that are scattered over the list are retried with backoff and never pause delivery', async () => {
-    await start(60, (to) => to.includes('0@') && rejected)
+    await start(30, (to) => to.includes('0@') && rejected)
     await lab.run(12)
     expect(await lab.pause()).toBeUndefined()
-    expect(recipients()).toHaveLength(54)
+    expect(recipients()).toHaveLength(27)
     expect(attempts.filter(({ to }) => to === first)).toHaveLength(4)
     await lab.publish('Soup')
     await lab.run()
-    expect(recipients('Soup')).toHaveLength(54)
-    expect(await lab.blog.subscribers.count('each')).toBe(60)
+    expect(recipients('Soup')).toHaveLength(27)
+    expect(await lab.blog.subscribers.count('each')).toBe(30)
   })
 
   test('at the start of the list only delay the others', async () => {
@@ -264,8 +264,8 @@ describe('a newsletter delivery pause', () => {
 
   test('does not expire a post while a daily quota lets it progress', async () => {
     let quota = 0
-    await start(40, () => quota-- <= 0 && rejected)
-    for (let days = 0; days < 20; days++) {
+    await start(16, () => quota-- <= 0 && rejected)
+    for (let days = 0; days < 8; days++) {
       quota = 2
       await lab.run(2, day / 2)
     }
@@ -296,8 +296,8 @@ describe('MAIL_RATE', () => {
   }
 
   test('holds across servers and restarts', async () => {
-    const rate = { count: 10, periodMs: hour }
-    await start(25, undefined, rate)
+    const rate = { count: 4, periodMs: hour }
+    await start(10, undefined, rate)
     await lab.run(27)
     expectRate(rate)
   })

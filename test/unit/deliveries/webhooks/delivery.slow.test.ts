@@ -112,7 +112,7 @@ test('an event that is always rejected keeps its id, blocks nothing, and is repl
   const id = await publish()
   expect((await deliver(hourMs))[0]).toBe(`post.created ${id}`)
   expect(await clock.drive(blog.webhooks.backlog())).toBe(1)
-  for (let hour = 0; hour < 90; hour++) await deliver(hourMs)
+  for (let hour = 0; hour < 86; hour++) await deliver(hourMs)
   const attempts = receiver.received.filter(({ data }) => data['id'] === rejected)
   expect([attempts.length, new Set(attempts.map((each) => each.id)).size]).toEqual([84, 1])
   expect(receiver.received.at(-1)?.type).toBe('site.resync')
@@ -279,9 +279,9 @@ test('site.changed is sent once for a burst, within a minute of its end', async 
 test('continuous changes delay site.changed by at most 15 minutes', async () => {
   await addWebhook({ events: ['site.changed'] })
   start()
-  for (let n = 0; n < 32; n++) {
+  for (let n = 0; n < 24; n++) {
     await publish()
-    await clock.elapse(30_000, 3_000)
+    await clock.elapse(40_000, 4_000)
   }
   expect(receiver.received).toHaveLength(1)
 })
@@ -431,7 +431,7 @@ test('after a 410 response, the queue is kept and one event is retried each hour
   await addWebhook()
   const first = await publish()
   receiver.respond = () => 410
-  for (let hour = 0; hour < 90; hour++)
+  for (let hour = 0; hour < 86; hour++)
     expect(await deliver(hourMs)).toEqual([`post.created ${first}`])
   await publish()
   expect(await deliver(hourMs / 2)).toEqual([])

@@ -1,6 +1,6 @@
 /** Cached pages keep their guarantees when a template's query puts other posts on them. */
 
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
 import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
@@ -36,7 +36,9 @@ async function start(files: TemplateFiles, blog?: Blog) {
   return { ...server, get, read, render }
 }
 
-beforeEach(async () => {
+let fixture: { readonly riak: MemoryRiakKv; readonly nowMs: number }
+
+beforeAll(async () => {
   clock = fakeClock()
   riak = memoryRiak(clock)
   writer = await openBlog()
@@ -52,6 +54,16 @@ beforeEach(async () => {
     const id = await publish({ title, tags, publishedAt: `2020-0${at + 1}-01T00:00:00Z` })
     if (title === 'Secret') secretId = id
   }
+  await clock.drive(writer.stop())
+  fixture = { riak, nowMs: clock.nowMs() }
+})
+
+beforeEach(async () => {
+  clock = fakeClock(fixture.nowMs)
+  riak = memoryRiak(clock)
+  riak.copyFrom(fixture.riak)
+  writer = await openBlog()
+  await clock.drive(writer.settings())
   await clock.elapse(400_000, 400_000)
 })
 
