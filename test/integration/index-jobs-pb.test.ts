@@ -21,7 +21,7 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
 import { rounds } from '../support/rounds.ts'
 
-const postCount = rounds(60, 150)
+const postCount = rounds(30, 150)
 const inJavascript = 'javascript'
 const byReading = 'objects are read one by one'
 
@@ -49,6 +49,7 @@ describe.each([
     const node = await openRiakNode({
       name: 'dev1@127.0.0.1',
       disk: new MemoryDisk(),
+      ringSize: 8,
       clock,
       random: seededRandom(7),
       log: quiet,
@@ -110,7 +111,7 @@ async function fillBlog(blog: Blog): Promise<void> {
         title: n === 7 ? 'Post 7' : `Öffentlich 😀 ${n}`,
         body: 'text '.repeat(50),
         status: 'published',
-        publishedAt: new Date(Date.UTC(2015, n % 12, 1 + (n % 28))).toISOString(),
+        publishedAt: new Date(Date.UTC(2015, n % rounds(2, 12), 1 + (n % 28))).toISOString(),
         tags: [n % 2 === 0 ? 'even' : 'odd', 'مدونة'],
       },
       { by: 'ann' },

@@ -9,17 +9,24 @@ import { patientClock } from '../support/patient-clock.ts'
 import { rounds } from '../support/rounds.ts'
 
 const small = 10
-const large = rounds(2_000, 10_000)
+const large = rounds(666, 10_000)
+/** In CI, smaller segments and longer gaps give the large blog the listings and years of one with 2,000 posts. */
+const scale = rounds(3, 1)
 
 describe(`Riak requests per page (${small} and ${large} posts)`, () => {
   const opened: (Filled & { readonly app: ReturnType<typeof createApp> })[] = []
   /** The clock stops after setup, so that caches do not expire more often on a slow machine. */
   let stoppedMs: number | undefined
+  beforeAll(() => {
+    const { segmentBytesMax } = limits
+    Object.assign(limits, { segmentBytesMax: Math.floor(segmentBytesMax / scale) })
+    return () => void Object.assign(limits, { segmentBytesMax })
+  })
   beforeAll(async () => {
     for (const posts of [small, large]) {
       const running = patientClock()
       const clock = { ...running, monotonicMs: () => stoppedMs ?? running.monotonicMs() }
-      const filled = await fill(posts, { clock })
+      const filled = await fill(posts, { clock, apartMs: scale * 36_000_000 })
       const app = createApp({
         blog: filled.blog,
         clock,

@@ -10,17 +10,17 @@ export interface Filled {
   readonly blog: Blog
 }
 
-/** Creates posts ten hours apart from 2001 onwards, tagged `all` and one of `t0` to `t9`. */
+/** Creates posts, by default ten hours apart, from 2001 onwards, tagged `all` and one of `t0` to `t9`. */
 export async function fill(
   posts: number,
-  options: { readonly clock?: Clock } = {},
+  { apartMs = 36_000_000, ...options }: { readonly clock?: Clock; readonly apartMs?: number } = {},
 ): Promise<Filled> {
   const riak = memoryRiak()
   const blog = await blogOn(riak, options)
   let next = 0
   const author = async (): Promise<void> => {
     for (let n = next++; n < posts; n = next++) {
-      const publishedAt = new Date(Date.parse('2001-01-01') + n * 36_000_000).toISOString()
+      const publishedAt = new Date(Date.parse('2001-01-01') + n * apartMs).toISOString()
       await blog.posts.create(
         {
           title: `Post ${n}`,
