@@ -8,6 +8,7 @@ import { World } from '../../src/testing/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
 import { countRequests, type RequestCounts } from '../support/count-requests.ts'
 import { overrideLimits } from '../support/limits.ts'
+import { rounds } from '../support/rounds.ts'
 
 const by = 'ann'
 const published = { status: 'published', publishedAt: '2020-01-01T00:00:00Z' } as const
@@ -72,16 +73,16 @@ function measureMinute(options: {
   return time.call(() => 'the measurement', measure).finally(stop)
 }
 
-test('eight servers with five webhooks make at most 1.5 times the coverage queries of one with one', async () => {
+test('several servers with several webhooks make at most 1.5 times the coverage queries of one with one', async () => {
   const few = await measureMinute({ servers: 1, webhooks: 1 })
-  const many = await measureMinute({ servers: 8, webhooks: 5 })
+  const many = await measureMinute({ servers: rounds(4, 8), webhooks: rounds(4, 5) })
   expect(few.coverage).toBeGreaterThan(0)
   expect(many.coverage).toBeLessThanOrEqual(1.5 * few.coverage)
 })
 
-test('with one of five nodes down, three servers make at most 1.5 times the requests of a healthy cluster', async () => {
+test('with one of five nodes down, several servers make at most 1.5 times the requests of a healthy cluster', async () => {
   overrideLimits({ unsettledMs: 20_000 })
-  const topology = { nodes: 5, servers: 3, webhooks: 1 }
+  const topology = { nodes: 5, servers: rounds(2, 3), webhooks: 1 }
   const healthy = await measureMinute(topology)
   const outage = await measureMinute({ ...topology, isNodeDown: true })
   for (const kind of ['coverage', 'gets', 'puts'] as const)

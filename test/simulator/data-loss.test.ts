@@ -3,8 +3,10 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { startCluster } from '../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from './settling.ts'
 
 test('subscribers that a wiped node omits are reported as incomplete, and get their newsletter after the refill', async () => {
+  shortenSettling()
   const cluster = await startCluster({ servers: 1 })
   onTestFinished(() => cluster.stop())
   const [server] = cluster.servers
@@ -20,7 +22,7 @@ test('subscribers that a wiped node omits are reported as incomplete, and get th
   await cluster.advance(140_000)
 
   await cluster.wipe('n0', { repair: false })
-  await cluster.advance(330_000)
+  await cluster.advance(settlingMs + 30_000)
   expect(blog.ring.state()).toMatchObject({ isSettled: true, incompleteNodes: ['riak@n0'] })
   expect(await list()).toMatchObject({ incomplete: true })
   await expect(cluster.settle()).rejects.toThrow('n0 has lost data (call refill)')

@@ -3,10 +3,12 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { startCluster } from '../../src/testing/index.ts'
+import { shortenSettling } from './settling.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 
 async function setUp(nodes: number) {
+  shortenSettling()
   const cluster = await startCluster({ nodes })
   onTestFinished(() => cluster.stop())
   const [{ store: a }, { store: b }] = cluster.servers
@@ -82,16 +84,6 @@ test('server.store rejects calls while its server is down, and works after the r
   expect(await posts.update(post, { title: 'Restarted' })).toMatchObject({ title: 'Restarted' })
 })
 
-test('assertInvariants reports a lost write of a restarted server.store', async () => {
-  const cluster = await startCluster({ nodes: 1, servers: 1 })
-  onTestFinished(() => cluster.stop())
-  const [{ store }] = cluster.servers
-  await cluster.restart('s0')
-  const { id } = await store.posts.create({ title: 'Lost' })
-  await cluster.wipe('n0')
-  await expect(cluster.assertInvariants()).rejects.toThrow(`post ${id}`)
-})
-
 test('a resolution that is sent to both sides of a partition applies once, and keeps a retraction', async () => {
   const { cluster, a, b, post } = await setUp(3)
   await a.posts.update(post, { body: 'Uno.\n\nTwo.' })
@@ -129,17 +121,24 @@ test('a post from a partition is searchable on its side, and reaches a watcher o
   expect(isFound).toBe(true)
 })
 
-test('assertInvariants reports a lost resolution', async () => {
-  const { cluster, a, post } = await setUp(3)
+test('assertInvariants reports a lost write and a lost resolution of a restarted server.store', async () => {
+  const cluster = await startCluster({ nodes: 3, servers: 1 })
+  onTestFinished(() => cluster.stop())
+  const [{ store: a }] = cluster.servers
+  const post = await a.posts.create({ title: 'Post', body: 'One.', status: 'published' })
   await a.posts.update(post, { body: 'Uno.' })
   const seen = await a.posts.update(post, { body: 'Eins.' })
   await cluster.advance(1_000)
+  await cluster.restart('s0')
   await cluster.partition([cluster.servers[0], 'n0'])
   await a.posts.resolve(seen, [{ id: seen.conflicts[0]!.id, text: 'Chosen.' }])
+  const lost = await a.posts.create({ title: 'Lost' })
   await cluster.wipe('n0')
   await cluster.restart('s0')
   await cluster.heal()
-  await expect(cluster.assertInvariants()).rejects.toThrow('Chosen')
+  const checked = cluster.assertInvariants()
+  await expect(checked).rejects.toThrow('Chosen')
+  await expect(checked).rejects.toThrow(`post ${lost.id}`)
 })
 
 test('a watcher of server.store has no timeout, fails with its server, and ends with the cluster', async () => {

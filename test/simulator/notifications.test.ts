@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { startCluster, type TestCluster } from '../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from './settling.ts'
 
 const [minuteMs, hourMs] = [60_000, 3_600_000]
 
@@ -32,6 +33,7 @@ test('a site without static pages serves its sitemap while a node is down', asyn
 })
 
 test('a post from the minority side of a long partition reaches each subscriber once', async () => {
+  shortenSettling()
   const { cluster, a, b } = await setUp(5)
   const emails = ['ana@example.org', 'ben@example.org']
   for (const email of emails)
@@ -54,6 +56,7 @@ test('a post from the minority side of a long partition reaches each subscriber 
 })
 
 test('a comment from the minority side of a week-long partition is emailed to a moderator once', async () => {
+  shortenSettling()
   const { cluster, a, b, post } = await setUp(5)
   const password = 'a long and unusual password'
   await a.blog.authors.add(
@@ -78,6 +81,7 @@ test('a comment from the minority side of a week-long partition is emailed to a 
 })
 
 test('an outage and a join cause one resync, and repeat each webhook event once unless repeats are off', async () => {
+  shortenSettling()
   const { cluster, a } = await setUp(4)
   const url = 'https://hooks.example.org'
   const received = cluster.receiveWebhooks(url)
@@ -86,14 +90,14 @@ test('an outage and a join cause one resync, and repeat each webhook event once 
   await a.blog.webhooks.create({ url: `${url}/once`, repeats: false })
   await cluster.advance(10_000)
   await cluster.kill('n3')
-  await cluster.advance(2 * minuteMs)
+  await cluster.advance(0.4 * settlingMs)
   const posts = 5
   // The current time could be a whole second, and the feed repeats such a post as scheduled.
   const publishedAt = '2026-01-01T00:00:00Z'
   for (let n = 0; n < posts; n++) await a.createPost({ title: `Post ${n}`, publishedAt })
   await cluster.waitFor(() => received.length >= posts, 2 * minuteMs)
   await cluster.restart('n3')
-  await cluster.advance(2 * minuteMs)
+  await cluster.advance(0.4 * settlingMs)
   await cluster.join()
   await cluster.settle()
   await cluster.advance(2 * minuteMs)

@@ -1,6 +1,7 @@
 /** A post is published on one side of a partition, and a load balancer sends its readers to the other. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startCluster, type TestCluster } from '../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from './settling.ts'
 
 /** Its primaries are on three different nodes, so each side of the partition has a replica. */
 const id = '01M844EHTR90K7P5B7Y4XW2D6D'
@@ -9,22 +10,23 @@ const draft = { title: 'Ferry', body: 'At noon.', status: 'draft' } as const
 let cluster: TestCluster<2>
 
 beforeEach(async () => {
+  shortenSettling()
   cluster = await startCluster({ nodes: 3, servers: 2 })
 })
 afterEach(() => cluster.stop())
 
 test.each([
-  { reader: 'minority', isDraftShared: true, minutes: 1, status: 503 },
-  { reader: 'majority', isDraftShared: true, minutes: 1, status: 404 },
-  { reader: 'majority', isDraftShared: false, minutes: 6, status: 404 },
+  { reader: 'minority', isDraftShared: true, phase: 'early', status: 503 },
+  { reader: 'majority', isDraftShared: true, phase: 'early', status: 404 },
+  { reader: 'majority', isDraftShared: false, phase: 'late', status: 404 },
 ])(
-  'the $reader holds comments after $minutes min, while the page is a $status',
-  async ({ reader, isDraftShared, minutes, status }) => {
+  'the $reader holds comments $phase in a partition, while the page is a $status',
+  async ({ reader, isDraftShared, phase, status }) => {
     const [writer, other] = cluster.servers
     const create = async () => (await writer.blog.posts.create(draft, { id, by: 'ann' })).post
     const shared = isDraftShared ? await create() : undefined
     await cluster.partition([reader === 'minority' ? other : writer, 'n2'])
-    await cluster.advance(minutes * 60_000)
+    await cluster.advance(phase === 'early' ? settlingMs / 5 : settlingMs + 60_000)
     await writer.editPost(shared ?? (await create()), { status: 'published' })
     const page = await (await writer.fetch('/posts/ferry')).text()
     const ticket = /name="ticket" value="([^"]+)"/.exec(page)![1]!

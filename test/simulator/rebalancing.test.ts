@@ -3,8 +3,10 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { startCluster } from '../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from './settling.ts'
 
 test('growth is logged once as rebalancing, and token lists say that they may be incomplete', async () => {
+  shortenSettling()
   const events: string[] = []
   const cluster = await startCluster({
     servers: 1,
@@ -23,7 +25,7 @@ test('growth is logged once as rebalancing, and token lists say that they may be
   events.length = 0
 
   await cluster.join()
-  await cluster.advance(30_000)
+  await cluster.advance(settlingMs / 10)
   expect([await readStatus(`/posts/${slug}`), await readStatus('/posts/a')]).toEqual([200, 503])
   expect(await listTokens()).toMatchObject({ incomplete: true })
 
@@ -38,6 +40,7 @@ test('growth is logged once as rebalancing, and token lists say that they may be
 })
 
 test('each outage logs its first unconfirmed lookup, and their number once it has settled', async () => {
+  shortenSettling()
   const levels: string[] = []
   let lookups = 0
   const summaries: unknown[] = []
@@ -56,7 +59,7 @@ test('each outage logs its first unconfirmed lookup, and their number once it ha
     await Promise.all([cluster.restart('n1'), cluster.restart('n2')])
     for (let n = 0; n < requests; n++)
       expect((await server.fetch(`/posts/unknown-${n}`)).status).toBe(503)
-    await cluster.advance(310_000)
+    await cluster.advance(settlingMs + 10_000)
     expect(summaries.splice(0)).toEqual([{ unconfirmedLookups: lookups, failedRequests: requests }])
     lookups = 0
     expect(levels.splice(0).join()).toMatch(/^warn(,debug)+$/)

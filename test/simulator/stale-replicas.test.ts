@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from 'vitest'
 
 import { startCluster, type TestCluster } from '../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from './settling.ts'
 
 let cluster: TestCluster<2>
 afterEach(() => cluster.stop())
@@ -15,6 +16,7 @@ const upload = (server: 0 | 1, n: number) =>
   })
 
 test('uploading again and resending are accepted while one of three nodes is down', async () => {
+  shortenSettling()
   cluster = await startCluster({ nodes: 3, servers: 2 })
   const { subscribers } = cluster.servers[0].blog
   // Enough keys that some have two primaries on the failed node.
@@ -24,7 +26,7 @@ test('uploading again and resending are accepted while one of three nodes is dow
     await subscribers.importOne({ email: `${n}@example.org`, state: 'each', createdMs: 1 })
   }
   await cluster.kill('n1')
-  for (const waitMs of [0, 20_000, 360_000]) {
+  for (const waitMs of [0, 20_000, settlingMs + 60_000]) {
     await cluster.advance(waitMs)
     for (let n = 0; n < count; n++) expect((await upload(0, n)).isNew).toBe(false)
     expect(await subscribers.resend({ id: 'post', atMs: 1, isMailed: true })).toBe(0)
@@ -32,10 +34,11 @@ test('uploading again and resending are accepted while one of three nodes is dow
 })
 
 test('a server that is cut off accepts a first upload, but not one that may have to reverse a deletion', async () => {
+  shortenSettling()
   cluster = await startCluster({ nodes: 3, servers: 2 })
   const { file } = await upload(0, 1)
   await cluster.partition([cluster.servers[1], 'n2'])
-  await cluster.advance(60_000)
+  await cluster.advance(settlingMs / 5)
   await cluster.servers[0].blog.media.remove(file.hash, 'ana')
   await expect(upload(1, 1)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
   expect((await upload(1, 2)).isNew).toBe(true)

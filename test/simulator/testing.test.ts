@@ -7,11 +7,13 @@ import { startRiak } from '../../src/embedded/testing/index.ts'
 import { createApp, openStore } from '../../src/index.ts'
 import { bucketTypes, InvariantError, type ClusterOptions } from '../../src/testing/index.ts'
 import { startCluster, type TestCluster } from '../support/start-cluster.ts'
+import { shortenSettling } from './settling.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 const approved = { verdict: 'approved' } as const
 
 async function setUp(options: ClusterOptions<2> = {}) {
+  shortenSettling()
   const cluster = await startCluster(options)
   onTestFinished(() => cluster.stop())
   const [a, b] = cluster.servers
@@ -19,7 +21,7 @@ async function setUp(options: ClusterOptions<2> = {}) {
   return { cluster, a, b, post }
 }
 
-async function violatedRules(cluster: TestCluster<2>): Promise<string[]> {
+async function violatedRules(cluster: Pick<TestCluster, 'assertInvariants'>): Promise<string[]> {
   const error = await cluster.assertInvariants().catch((thrown: unknown) => thrown)
   expect(error).toBeInstanceOf(InvariantError)
   return (error as InvariantError).violations.map(({ rule }) => rule)
@@ -91,8 +93,11 @@ describe('assertInvariants', () => {
   })
 
   test('reports a post and a comment whose only disk was wiped', async () => {
-    const { cluster, a, post } = await setUp({ nodes: 1 })
-    await a.blog.comments.add(post.id, hello, approved)
+    const cluster = await startCluster({ nodes: 1, servers: 1 })
+    onTestFinished(() => cluster.stop())
+    const [server] = cluster.servers
+    const post = await server.createPost({ title: 'Post', body: 'Text.' })
+    await server.blog.comments.add(post.id, hello, approved)
     await cluster.wipe('n0')
     expect(await violatedRules(cluster)).toEqual(
       expect.arrayContaining([
@@ -143,7 +148,7 @@ test('a paused node stores nothing until it resumes', async () => {
 })
 
 test('a paused server responds after it resumes, unless the client gives up', async () => {
-  const { cluster, a, post } = await setUp()
+  const { cluster, a, post } = await setUp({ nodes: 1 })
   await cluster.pause(a)
   const response = a.fetch('/posts/post')
   await expect(a.fetch('/', { signal: AbortSignal.timeout(20) })).rejects.toThrow('timeout')
@@ -154,7 +159,7 @@ test('a paused server responds after it resumes, unless the client gives up', as
 })
 
 test('a kill rejects calls in flight, and the same handles work after a restart', async () => {
-  const { cluster, a, post } = await setUp()
+  const { cluster, a, post } = await setUp({ nodes: 1 })
   const { posts, postScan } = a.blog
   await Promise.all([expect(posts.read(post.id)).rejects.toThrow('s0 is down'), cluster.kill(a)])
   await expect(posts.read(post.id)).rejects.toThrow('s0 is down')
@@ -170,7 +175,7 @@ test('a kill rejects calls in flight, and the same handles work after a restart'
 })
 
 test('createApp accepts server.store, and its app works again after a restart', async () => {
-  const { cluster, a } = await setUp()
+  const { cluster, a } = await setUp({ nodes: 1 })
   const publicUrl = 'https://example.org/blog'
   const app = await createApp(a.store, { publicUrl, secret: 's'.repeat(32) })
   const readPage = async () => (await app.fetch(new Request(`${publicUrl}/posts/post`))).text()
@@ -183,7 +188,7 @@ test('createApp accepts server.store, and its app works again after a restart', 
 })
 
 test('time passes while a test awaits a real timer, and calls work under fake timers', async () => {
-  const { a, post } = await setUp()
+  const { a, post } = await setUp({ nodes: 1 })
   await setTimeout(1_500)
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
@@ -299,7 +304,7 @@ test('misuse is rejected with an explanation', async () => {
 })
 
 test('stop rejects pending and later calls', async () => {
-  const { cluster, a, post } = await setUp()
+  const { cluster, a, post } = await setUp({ nodes: 1 })
   const stopped = 'the cluster was stopped'
   await Promise.all([expect(cluster.advance(1e9)).rejects.toThrow(stopped), cluster.stop()])
   await expect(a.readPost(post.id)).rejects.toThrow(stopped)

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { ignoreUnsettled } from '../../src/common/errors.ts'
 import { startCluster, type TestCluster } from '../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from './settling.ts'
 
 const notice = 'recent changes may be missing'
 let cluster: TestCluster<2>
@@ -21,6 +22,7 @@ function isolateSecondServer(): Promise<void> {
 }
 
 beforeEach(async () => {
+  shortenSettling()
   cluster = await startCluster({ nodes: 5, servers: 2 })
   const [writer] = cluster.servers
   const { authors, posts, sessions, workingCopies } = writer.blog
@@ -70,7 +72,7 @@ test('a server that is cut off from a reset returns 503 for the old preview link
 
 test('with one node down, drafts have no notice and unknown credentials are rejected', async () => {
   await cluster.kill('n2')
-  await cluster.advance(330_000)
+  await cluster.advance(settlingMs + 30_000)
   for (const path of drafts.flatMap(({ id, link }) => [
     link,
     toApiPath(link),
@@ -103,7 +105,7 @@ test('signing out does not claim success for a session that only a cut-off node 
   const [main, isolated] = cluster.servers
   const ana = (await main.blog.authors.read('ana'))!
   await cluster.partition([isolated, 'n4'])
-  await cluster.advance(360_000)
+  await cluster.advance(settlingMs + 60_000)
   const { token } = await isolated.blog.sessions.start(ana, { agent: '' })
   await expect(main.blog.sessions.signOut(token)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
   const known = await main.blog.sessions.start(ana, { agent: '' })

@@ -3,8 +3,10 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { startCluster } from '../../support/start-cluster.ts'
+import { shortenSettling } from '../settling.ts'
 
 test('numbered pages, links and authors stay right while a node is down', async () => {
+  shortenSettling()
   const cluster = await startCluster({ nodes: 5, servers: 2 })
   onTestFinished(() => cluster.stop())
   const [writer, reader] = cluster.servers

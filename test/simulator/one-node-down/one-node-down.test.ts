@@ -2,15 +2,15 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { limits } from '../../../src/common/limits.ts'
 import { startCluster } from '../../support/start-cluster.ts'
 import { isFullRun, variants } from '../../support/rounds.ts'
+import { settlingMs, shortenSettling } from '../settling.ts'
 import { BlogActivity } from './blog-activity.ts'
 import type { Transcript } from './transcript.ts'
 
 const [minuteMs, dayMs] = [60_000, 86_400_000]
 /** Users may notice the failure for this long. */
-const firstMinutesMs = limits.unsettledMs + minuteMs
+const firstMinutesMs = settlingMs + minuteMs
 
 interface Outage {
   readonly duration: string
@@ -32,6 +32,7 @@ const outages: readonly Outage[] = [
 ]
 
 async function runBlog({ pausesMs, skipsPauses }: Outage, downNode?: string): Promise<Transcript> {
+  shortenSettling()
   const cluster = await startCluster({ nodes: 5, servers: 2 })
   let skewMs = 0
   const idle = async (ms: number): Promise<void> => {

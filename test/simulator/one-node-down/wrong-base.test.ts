@@ -1,10 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { startCluster } from '../../support/start-cluster.ts'
+import { settlingMs, shortenSettling } from '../settling.ts'
 
 const minuteMs = 60_000
 
 test('with one of five nodes down, a wrong base hides no correction and a wrong id publishes nothing', async () => {
+  shortenSettling()
   const cluster = await startCluster({ nodes: 5, servers: 2 })
   onTestFinished(() => cluster.stop())
   const [writer, reader] = cluster.servers
@@ -15,7 +17,7 @@ test('with one of five nodes down, a wrong base hides no correction and a wrong 
   await cluster.advance(minuteMs)
   await newsletter.setEnabled(true, 'ada')
   await cluster.kill('n4')
-  await cluster.advance(6 * minuteMs)
+  await cluster.advance(settlingMs + minuteMs)
 
   const wrongBase = { by: 'ada', ifMatch: [other.revision], mode: 'change' } as const
   const mistypedId = '01HZ0000000000000000000000'
@@ -36,7 +38,7 @@ test('with one of five nodes down, a wrong base hides no correction and a wrong 
   }
 
   await cluster.restart('n4')
-  await cluster.advance(8 * minuteMs)
+  await cluster.advance(settlingMs + 3 * minuteMs)
   for (const page of await readPages(['/api/posts', '/api/search?q=corrected'])) {
     expect(page).toContain('Corrected')
     expect(page).not.toMatch(/Deferred|Mistyped/)
