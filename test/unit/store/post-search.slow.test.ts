@@ -8,7 +8,7 @@ import {
   searchRandom,
   setups,
 } from '../../support/post-search/search.ts'
-import { rounds } from '../../support/rounds.ts'
+import { pairwise, rounds } from '../../support/rounds.ts'
 
 const firstSeed = process.env['POST_SEARCH']
 const { depth, seeds, timeout } =
@@ -18,17 +18,26 @@ const { depth, seeds, timeout } =
 
 const skewed = setups.filter(({ clocks }) => clocks === 'B behind')
 
-test.each<[string, readonly ActionName[]]>([
+const topics: readonly (readonly [string, readonly ActionName[]])[] = [
   ['body edits', ['replace first line', 'replace last line', 'revert first line']],
   ['status changes', ['publish', 'unpublish', 'delete', 'set title']],
   ['other retractions', ['unlist', 'list', 'postpone', 'backdate']],
-])(
-  'no short history of %s loses text or undoes a retraction',
+]
+const allStarts = topics.flatMap(([topic, actions]) =>
+  skewed.map((setup) => ({ topic, actions, setup })),
+)
+const starts =
+  firstSeed === undefined
+    ? pairwise(allStarts, ({ topic, setup }) => [topic, setup.sideB, setup.status])
+    : allStarts
+
+test.each(starts)(
+  'no short history of $topic loses text or undoes a retraction ($setup.status, side B has $setup.sideB)',
   { timeout },
-  async (_topic, actions) => {
-    const { histories, failure } = await searchAll(skewed, actions, depth)
+  async ({ actions, setup }) => {
+    const { histories, failure } = await searchAll([setup], actions, depth)
     expect(failure, failure).toBeUndefined()
-    expect(histories).toBeGreaterThan(1_000)
+    expect(histories).toBeGreaterThan(300)
   },
 )
 
