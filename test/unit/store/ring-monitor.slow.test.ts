@@ -28,7 +28,9 @@ afterEach(() => {
 const minuteMs = 60_000
 
 // The first probe finds every node of these small rings. `ring-view.slow.test.ts` covers later discoveries.
-beforeEach(() => overrideLimits({ ringExploredKeys: 1 }))
+beforeEach(() => {
+  overrideLimits({ ringExploredKeys: 1 })
+})
 
 interface Fixture {
   readonly clock: FakeClock
