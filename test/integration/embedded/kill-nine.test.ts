@@ -19,7 +19,7 @@ const writer = fileURLToPath(new URL('../../support/kill-nine-writer.ts', import
 
 /** Write until `count` puts were acknowledged, then kill. @returns the acknowledged keys. */
 async function writeAndKill(folder: string, round: number, count: number, sync: string) {
-  const child = spawn(process.execPath, [writer, folder, String(round), sync], {
+  const child = spawn(process.execPath, ['--import', 'tsx', writer, folder, String(round), sync], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const exited = once(child, 'exit')
