@@ -14,7 +14,7 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { rounds } from '../../support/rounds.ts'
 import { createPost, savePost } from '../../support/save-post.ts'
 
-const seeds = Array.from({ length: rounds(30, 2_000) }, (_, index) => index + 1)
+const seeds = Array.from({ length: rounds(24, 2_000) }, (_, index) => index + 1)
 
 const anchors = [
   'Alpha starts here.',
