@@ -1,6 +1,6 @@
 /** Admin pages in the browser's language, checked for overflow with long labels and right-to-left layout. */
 
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 
 import {
   axeViolations,
@@ -9,17 +9,17 @@ import {
   openBrowser,
   measureOverflow,
 } from './chromium.ts'
-import { closeContext, startBlogFixture } from './blog-fixture.ts'
+import { startBlogFixture } from './blog-fixture.ts'
 
 test.skipIf(!hasBrowser)(
   'the admin UI is in German for a German browser and does not overflow horizontally',
   { timeout: 240_000 },
   async () => {
     const [browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+    onTestFinished(() => browser.close().then(fixture.stop))
     const post = await fixture.post({ title: 'Brot', body: 'Mehl.', status: 'published' })
     await fixture.change(post, { title: 'Brot backen' }, 'ben')
-    const ann = await fixture.signedInContext(browser, 'ann', { locale: 'de-DE' })
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann', { locale: 'de-DE' })
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     const path = `/admin/posts/${post.id}`
@@ -46,8 +46,5 @@ test.skipIf(!hasBrowser)(
     await page.getByText('Deine Änderungen sind online', { exact: true }).waitFor()
     await page.getByText('3 Wörter').waitFor()
     expect(errors).toEqual([])
-    await closeContext(ann)
-    await browser.close()
-    await fixture.stop()
   },
 )

@@ -21,8 +21,7 @@ describe.skipIf(!hasBrowser)('layout', { timeout: 120_000 }, () => {
   })
 
   test('the header’s links have the same position on every admin page', async () => {
-    const context = await fixture.signedInContext(browser, 'eva')
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'eva')
     const positions = new Set<string>()
     for (const path of ['', '/posts', '/subscribers', '/settings', '/appearance']) {
       await page.goto(`${fixture.url}/admin${path}`)
@@ -33,22 +32,16 @@ describe.skipIf(!hasBrowser)('layout', { timeout: 120_000 }, () => {
       )
     }
     expect(positions.size).toBe(1)
-    await context.close()
   })
 
   test('the phone header is one row, and its menu opens without JavaScript', async () => {
-    const context = await fixture.signedInContext(browser, 'eva', {
-      width: 320,
-      javaScriptEnabled: false,
-    })
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'eva', { width: 320, javaScriptEnabled: false })
     await page.goto(`${fixture.url}/admin/posts`)
     expect((await page.locator('.top').boundingBox())?.height).toBeLessThan(64)
     await page.getByText('Menu', { exact: true }).press('Enter')
     expect(await measureOverflow(page)).toBeLessThanOrEqual(0)
     await page.getByRole('link', { name: 'Subscribers' }).press('Enter')
     await page.waitForURL('**/admin/subscribers')
-    await context.close()
   })
 
   test.each([

@@ -10,7 +10,7 @@ import {
   openBrowser,
   measureOverflow,
 } from './chromium.ts'
-import { closeContext, startBlogFixture, password, type BlogFixture } from './blog-fixture.ts'
+import { startBlogFixture, password, type BlogFixture } from './blog-fixture.ts'
 
 describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 120_000 }, () => {
   let browser: Browser
@@ -35,8 +35,7 @@ describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 1
     'tags and unpublishes selected posts, then undoes the last action (%i px, JavaScript: %s)',
     async (width, javaScriptEnabled) => {
       const { id, title } = await fixture.post({ title: `Boats ${width}`, status: 'published' })
-      const context = await fixture.signedInContext(browser, 'dora', { width, javaScriptEnabled })
-      const page = await context.newPage()
+      const page = await fixture.openTab(browser, 'dora', { width, javaScriptEnabled })
       await page.goto(`${fixture.url}/admin/posts`)
       const checkbox = page.getByLabel(`Select: ${title}`)
       await checkbox.press('Space')
@@ -51,15 +50,13 @@ describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 1
       await press(page, 'Undo')
       await page.locator('.status-badge.draft').waitFor({ state: 'detached' })
       expect(await fixture.readPost(id)).toMatchObject({ status: 'published', tags: ['sea'] })
-      await closeContext(context)
     },
   )
 
   test('selects a theme by thumbnail, previews a post in dark mode and reorders the menu', async () => {
     await fixture.post({ title: 'The newest', status: 'published' })
     await fixture.blog.changeSettings({ about: 'Notes from the harbour.' }, 'dora')
-    const context = await fixture.signedInContext(browser, 'dora')
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'dora')
     const problems = collectPageProblems(page, fixture.url)
     await page.goto(`${fixture.url}/admin/appearance`)
     await page.frameLocator('[title=Letter]').getByText('The newest').waitFor({ state: 'attached' })
@@ -82,6 +79,5 @@ describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 1
     const { look } = await fixture.blog.settings()
     expect([look.preset, look.menu?.[0]]).toEqual(['poster', { url: '/about' }])
     expect(problems).toEqual({ errors: [], foreign: [] })
-    await closeContext(context)
   })
 })

@@ -38,8 +38,7 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
       const comment = { author: `Reader ${number}`, body: 'Did it rain?' }
       await fixture.blog.comments.add(id, comment, { verdict: 'pending' })
     }
-    const context = await fixture.signedInContext(browser, 'ann', { width: 390, hasTouch: true })
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann', { width: 390, hasTouch: true })
     await page.goto(`${fixture.url}/admin/comments`)
     const spam = page.getByRole('button', { name: 'Spam: selected comments' }).first()
     const isInViewport = async (): Promise<boolean> => {
@@ -53,12 +52,10 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
     expect(await isInViewport()).toBe(true)
     await spam.tap()
     await page.getByText('1 comment marked as spam').waitFor()
-    await context.close()
   })
 
   test('navigating back to a one-time link page does not resubmit the form', async () => {
-    const context = await fixture.signedInContext(browser, 'eva')
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'eva')
     await page.goto(`${fixture.url}/admin/people`)
     await page.locator('main').getByLabel('Name').fill('Dee')
     await page.getByRole('button', { name: 'Invite' }).click()
@@ -67,13 +64,11 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
     await page.goBack()
     await page.getByRole('heading', { name: 'Dee' }).waitFor()
     expect(await page.locator('.copied').count()).toBe(0)
-    await context.close()
   })
 
   test('saving the settings after Back does not undo later changes, without JavaScript', async () => {
     await fixture.blog.changeSettings({ comments: 'closed' }, 'ben')
-    const context = await fixture.signedInContext(browser, 'eva', { javaScriptEnabled: false })
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'eva', { javaScriptEnabled: false })
     const save = () => Promise.all([page.waitForEvent('load'), page.press('[name=title]', 'Enter')])
     await page.goto(`${fixture.url}/admin/settings`)
     await page.fill('[name=about]', 'I live at 1 Main Street.')
@@ -86,28 +81,24 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
     await save()
     const { title, about, comments } = await fixture.blog.settings()
     expect([title, about, comments]).toEqual(['Renamed', '', 'closed'])
-    await context.close()
   })
 
   test("warns before discarding a typed version of a conflict's text", async () => {
     const post = await fixture.post({ title: 'Both', body: 'One.' })
     for (const body of ['Two.', 'Three.']) await fixture.change(post, { body }, 'ben')
-    const context = await fixture.signedInContext(browser, 'ann')
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/${post.id}/conflicts`)
     await page.getByText('Write a new version').click()
     await page.locator('.own textarea').pressSequentially('Four.')
     const prompt = page.waitForEvent('dialog', { timeout: 10_000 })
     await page.close({ runBeforeUnload: true })
     expect((await prompt).type()).toBe('beforeunload')
-    await (await prompt).accept()
-    await context.close()
+    await Promise.all([page.waitForEvent('close'), (await prompt).accept()])
   })
 
   test('restores the preview when the window widens, and appends a chosen image to the body', async () => {
-    const context = await fixture.signedInContext(browser, 'ann')
     const { id } = await fixture.post({ title: 'Harbour', body: 'The boat came back.\n' })
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     const preview = page.getByText('Live preview')
     await page.click('#preview')
@@ -126,6 +117,5 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
     expect(await readBody(page)).toMatch(
       /^The boat came back\.\n\n!\[A pier\]\(\/media\/pier-\w+\.png\)\n\n$/,
     )
-    await context.close()
   })
 })

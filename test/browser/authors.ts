@@ -1,4 +1,4 @@
-/** Helpers for tests in which each author has a separate browser context and server process. */
+/** What authors do in the editor, and sessions in which each has a separate browser context and server process. */
 
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
@@ -43,14 +43,6 @@ export async function startAuthorSession(
   await Promise.all([page.waitForURL(`${server.url}/admin`), page.keyboard.press('Enter')])
   await page.close()
   return { name, server, context }
-}
-
-/** Opens the editor without its script, so that a save is independent of other authors' edits. */
-export async function openPlainForm({ context, server }: Author, id: string): Promise<Page> {
-  const page = await context.newPage()
-  await page.route('**/assets/editor.*', (route) => route.abort())
-  await page.goto(`${server.url}/admin/posts/${id}`)
-  return page
 }
 
 const isPlainForm = (page: Page): Promise<boolean> => page.isVisible('textarea#body')

@@ -1,13 +1,13 @@
 /** Unsaved changes survive leaving the editor. They appear in the post list, on the new post page and in the editor. */
 
 import type { Browser, BrowserContext, Page, Route } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 import { discardChanges, restoreSnapshot } from './authors.ts'
 import { hasBrowser, saveScreenshot, openBrowser } from './chromium.ts'
 import {
-  closeContext,
   closeOffline,
   startBlogFixture,
   waitForSaveStatus,
@@ -29,18 +29,15 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await fixture.stop()
   })
   beforeEach(async () => {
-    cho = await fixture.signedInContext(browser, 'cho')
-    page = await cho.newPage()
-  })
-  afterEach(async () => {
-    await closeContext(cho)
+    page = await fixture.openTab(browser, 'cho')
+    cho = page.context()
   })
 
   const parsePostId = (targetPage: Page): string => /[0-9A-Z]{26}/.exec(targetPage.url())![0]
   const startNewPost = async (title: string, targetPage = page): Promise<string> => {
     await targetPage.goto(`${fixture.url}/admin/posts/new`)
     await targetPage.locator('.tools').waitFor()
-    await targetPage.locator('#title').pressSequentially(title)
+    await targetPage.locator('#title').fill(title)
     await targetPage.locator('#body').focus()
     return parsePostId(targetPage)
   }
@@ -78,7 +75,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     const startedAt = Date.now()
     let typed = ''
     while ((await readAutosave(id)).length === 0 && Date.now() - startedAt < 20_000) {
-      await page.keyboard.type('word ')
+      await page.keyboard.type('word ', { delay: 100 })
       typed += 'word '
     }
     const autosaved = await readAutosave(id)
@@ -87,7 +84,8 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     expect(Date.now() - startedAt).toBeLessThan(10_000)
   })
 
-  test.each(['a link', 'a closed tab', 'a reload', 'signing out'])(
+  // In CI, the next test covers a reload, and “keeps relations in the autosave” in `editor.test.ts` a closed tab.
+  test.each(variants(2, ['a link', 'signing out', 'a closed tab', 'a reload']))(
     'stores the last keystrokes before %s and offers them in the post list and on the new post page',
     async (trigger) => {
       const id = await startNewPost(`Left by ${trigger}`)
@@ -100,10 +98,8 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
       }
       if (trigger === 'a closed tab') await page.close({ runBeforeUnload: true })
       await waitForAutosave(id, 'Half a sent')
-      await closeContext(cho)
-      // A new context proves that the autosave is on the server, not only in browser storage.
-      cho = await fixture.signedInContext(browser, 'cho')
-      page = await cho.newPage()
+      // Another context proves that the autosave is on the server, not only in browser storage.
+      page = await fixture.openTab(browser, 'cho')
       await page.goto(`${fixture.url}/admin/posts`)
       await waitUntilListed(`Left by ${trigger}`)
       await page.getByRole('link', { name: 'New post' }).click()
@@ -279,16 +275,20 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await page.locator('#confirm').waitFor()
   })
 
-  test('can be restored from the history after the changes to a saved draft are discarded', async () => {
-    const id = await startNewPost('Thrown')
-    await page.keyboard.press('Control+s')
-    await waitForSaveStatus(page, 'Saved')
-    await page.keyboard.type('Dear me')
-    await waitForSaveStatus(page, 'Saved')
-    await page.goto(`${fixture.url}/admin/posts/${id}/changes`)
-    await discardChanges(page)
-    expect(await readBody(page)).toBe('')
-    await restoreSnapshot(page, 'Discarded changes')
-    expect((await readBody(page)).trim()).toBe('Dear me')
-  })
+  // In CI, “accumulates three unsaved sessions” covers the pages, and `unit/web/http/admin/editor/working-copy` a draft.
+  test.runIf(isFullRun)(
+    'can be restored from the history after the changes to a saved draft are discarded',
+    async () => {
+      const id = await startNewPost('Thrown')
+      await page.keyboard.press('Control+s')
+      await waitForSaveStatus(page, 'Saved')
+      await page.keyboard.type('Dear me')
+      await waitForSaveStatus(page, 'Saved')
+      await page.goto(`${fixture.url}/admin/posts/${id}/changes`)
+      await discardChanges(page)
+      expect(await readBody(page)).toBe('')
+      await restoreSnapshot(page, 'Discarded changes')
+      expect((await readBody(page)).trim()).toBe('Dear me')
+    },
+  )
 })

@@ -3,12 +3,12 @@
  * This must not affect the saved content.
  */
 
-import type { Browser, BrowserContext } from 'playwright-core'
+import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
-import { closeContext, startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 
 /** Imitates Chrome's translator, using upper case as the target language. */
 const translator = `addEventListener('DOMContentLoaded', () => {
@@ -35,22 +35,19 @@ const translator = `addEventListener('DOMContentLoaded', () => {
 describe.skipIf(!hasBrowser)('editor under browser translation', { timeout: 60_000 }, () => {
   let browser: Browser
   let fixture: BlogFixture
-  let ann: BrowserContext
 
   beforeAll(async () => {
     ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
-    ann = await fixture.signedInContext(browser, 'ann')
-    await ann.addInitScript(translator)
   })
   afterAll(async () => {
-    await closeContext(ann)
     await browser.close()
     await fixture.stop()
   })
 
   test('saves the untranslated input and does not repeat the status message', async () => {
     const post = await fixture.post({ title: 'Bread', body: 'Flour.', tags: ['oven'] })
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
+    await page.addInitScript(translator)
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     await page.goto(`${fixture.url}/admin/posts/${post.id}`)

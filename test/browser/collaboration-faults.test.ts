@@ -27,7 +27,7 @@ import {
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { evaluateInEditor, readBody, selectRange, switchMode } from './editor-body.ts'
 
-const seed = Number(process.env['SEED'] ?? Date.now() % 1_000_000)
+const seed = Number(process.env['SEED'] ?? (isFullRun ? Date.now() % 1_000_000 : 1))
 const stepsOfPhase = Number(process.env['STEPS'] ?? 150)
 const initialBody = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 

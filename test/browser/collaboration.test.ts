@@ -1,13 +1,12 @@
 /** Live collaboration between two browsers that are connected to different servers. */
 
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import type { PostView } from '../../src/store/blog/blog.ts'
 import { auditPage } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
-  closeContext,
   closeOffline,
   startBlogFixture,
   waitForSaveStatus,
@@ -19,6 +18,7 @@ import {
   readBody,
   selectText,
   switchMode,
+  waitInPage,
 } from './editor-body.ts'
 
 const text = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
@@ -27,7 +27,7 @@ const pollOptions = { timeout: 30_000 }
 const expectBody = (page: Page, body: string): Promise<void> =>
   expect.poll(() => readBody(page), pollOptions).toBe(body)
 const waitForCollaboration = (page: Page): Promise<void> =>
-  page.locator('#others', { hasText: 'also editing' }).waitFor()
+  waitInPage(page, "document.querySelector('#others').textContent.includes('also editing')")
 
 async function typeAfter(page: Page, words: string, typed: string): Promise<void> {
   await placeCaretAfter(page, words)
@@ -48,15 +48,11 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   let browser: Browser
   let fixtures: readonly [BlogFixture, BlogFixture]
   let post: PostView
-  const contexts: BrowserContext[] = []
 
   beforeAll(async () => {
     const [opened, first] = await Promise.all([openBrowser(), startBlogFixture()])
     browser = opened
     fixtures = [first, await startBlogFixture({ beside: first })]
-  })
-  afterEach(async () => {
-    for (const context of contexts.splice(0)) await closeContext(context)
   })
   afterAll(async () => {
     await browser.close()
@@ -65,9 +61,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
 
   async function edit(name: 'ann' | 'ben', options: BrowserContextOptions = {}): Promise<Page> {
     const fixture = fixtures[name === 'ann' ? 0 : 1]
-    const context = await fixture.signedInContext(browser, name, { width: 1000, ...options })
-    contexts.push(context)
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, name, { width: 1000, ...options })
     await page.goto(`${fixture.url}/admin/posts/${post.id}`)
     return page
   }

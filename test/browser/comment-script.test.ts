@@ -1,7 +1,7 @@
 /** Progressive enhancement of the comment form. */
 
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 
 import { serveSample, type ServedSample } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
@@ -9,26 +9,29 @@ import { hasBrowser, openBrowser } from './chromium.ts'
 describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
   let browser: Browser
   let sample: ServedSample
+  let page: Page
 
   beforeAll(async () => {
     ;[browser, sample] = await Promise.all([openBrowser(), serveSample()])
+    page = await browser.newPage()
+  })
+  afterEach(async () => {
+    page.removeAllListeners('request')
+    await page.goto(`${sample.url}/healthz`)
+    await page.evaluate('localStorage.clear(), sessionStorage.clear()')
+    await page.context().clearCookies()
   })
   afterAll(async () => {
     await browser.close()
     sample.close()
   })
 
-  async function open(path: string): Promise<Page> {
-    const page = await (await browser.newContext()).newPage()
-    await page.goto(sample.url + path)
-    return page
-  }
-
-  const readStamp = (page: Page): Promise<string> => page.inputValue('[name=stamp]')
+  const open = (path: string): Promise<unknown> => page.goto(sample.url + path)
+  const readStamp = (): Promise<string> => page.inputValue('[name=stamp]')
 
   test('requests the anti-spam timestamp only when the form gets focus', async () => {
-    const page = await open('/posts/short')
-    expect(await readStamp(page)).toBe('')
+    await open('/posts/short')
+    expect(await readStamp()).toBe('')
     const stampResponse = page.waitForResponse(/\/comments\/stamp\?/)
     await page.focus('#body')
     expect((await stampResponse).status()).toBe(200)
@@ -38,7 +41,7 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
   })
 
   test('submits once on a double click and includes the clicked button', async () => {
-    const page = await open('/posts/note-1')
+    await open('/posts/note-1')
     let posts = 0
     page.on('request', (request) => {
       if (request.method() === 'POST') posts += 1
@@ -46,15 +49,15 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
     await page.fill('#author', 'Ada')
     await page.fill('#body', 'Clicked twice')
     await page.dblclick('#respond button[name=preview]')
-    await page.waitForSelector('.preview')
+    await page.locator('.preview').waitFor()
     expect(posts).toBe(1)
     await page.dblclick('#respond button:not([name])')
-    await page.waitForSelector('#comment-notice')
+    await page.locator('#comment-notice').waitFor()
     expect(posts).toBe(2)
   })
 
   test('restores a draft after a reload and clears it after submission', async () => {
-    const page = await open('/posts/note-2')
+    await open('/posts/note-2')
     await page.fill('#author', 'Ada')
     await page.fill('#body', 'A long thought')
     await page.reload()
@@ -63,7 +66,7 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
       () => document.querySelector<HTMLTextAreaElement>('#body')?.value === 'A long thought',
     )
     await page.click('#respond button:not([name])')
-    await page.waitForSelector('#comment-notice')
+    await page.locator('#comment-notice').waitFor()
     expect(await page.inputValue('#body')).toBe('')
     expect(page.url()).not.toContain('comment=')
     await page.reload()
@@ -72,7 +75,7 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
   })
 
   test('keeps the idempotency key after a failure and Back, and renews it after a success', async () => {
-    const page = await open('/posts/note-6')
+    await open('/posts/note-6')
     const pageUrl = page.url()
     const submit = async (status: 303 | 503): Promise<string | null> => {
       // Mock responses do not count towards the rate limit.
@@ -100,13 +103,13 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
   })
 
   test('remembers the name only when the checkbox is selected', async () => {
-    const page = await open('/posts/note-3')
+    await open('/posts/note-3')
     const send = async (body: string, shouldRemember: boolean): Promise<void> => {
       await page.fill('#author', 'Ada')
       await page.fill('#body', body)
       await page.setChecked('.remember input', shouldRemember)
       await page.click('#respond button:not([name])')
-      await page.waitForSelector('#comment-notice')
+      await page.locator('#comment-notice').waitFor()
     }
     await send('First', false)
     await page.goto(`${sample.url}/posts/note-4`)
@@ -119,7 +122,7 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
   })
 
   test('moves the form below the parent comment for a reply, and back on cancel', async () => {
-    const page = await open('/posts/everything')
+    await open('/posts/everything')
     const first = page.locator('#comments article').first()
     const reply = first.getByRole('link', { name: 'Reply to Ada' })
     const path = await reply.getAttribute('href')
@@ -131,7 +134,7 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
     expect(await page.locator('#comments #respond').count()).toBe(0)
     expect(await page.locator('#respond h2').textContent()).toBe('Leave a comment')
     // Opening the reply link directly also focuses the form.
-    const replyPage = await open(path!)
-    await replyPage.locator('textarea:focus').waitFor()
+    await open(path!)
+    await page.locator('textarea:focus').waitFor()
   })
 })

@@ -1,17 +1,12 @@
 /** Drafts in the editor: the first edit, the slug, unpublished changes, and text pasted from Word. */
 
 import { readFileSync } from 'node:fs'
-import type { Browser, BrowserContext, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { exportsFolder, runTestExport } from '../support/round-trip.ts'
 import { auditLayouts, confirmPublication, save } from './authors.ts'
-import {
-  closeContext,
-  startBlogFixture,
-  waitForSaveStatus,
-  type BlogFixture,
-} from './blog-fixture.ts'
+import { startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { placeCaretAfter, readBody } from './editor-body.ts'
 
@@ -19,7 +14,6 @@ describe.skipIf(!hasBrowser)('drafts', { timeout: 120_000 }, () => {
   const folder = exportsFolder()
   let browser: Browser
   let fixture: BlogFixture
-  let context: BrowserContext
   let page: Page
 
   beforeAll(async () => {
@@ -31,10 +25,8 @@ describe.skipIf(!hasBrowser)('drafts', { timeout: 120_000 }, () => {
     folder.remove()
   })
   beforeEach(async () => {
-    context = await fixture.signedInContext(browser, 'cho')
-    page = await context.newPage()
+    page = await fixture.openTab(browser, 'cho')
   })
-  afterEach(() => closeContext(context))
 
   /** @returns the post's id. */
   async function edit(id = 'new'): Promise<string> {

@@ -2,13 +2,22 @@
 
 import type { Page } from 'playwright-core'
 
+import { until } from '../support/program.ts'
+
 interface ScriptablePage {
   evaluate(script: string): Promise<unknown>
-  waitForSelector(selector: string): Promise<unknown>
 }
 
-export async function waitForEditor(page: ScriptablePage, id = 'body'): Promise<void> {
-  await page.waitForSelector(`.body-editor #${id}`)
+/** Waits until an expression is truthy, even across navigations. The page polls it, which is far cheaper than asking. */
+export async function waitInPage(page: ScriptablePage, condition: string): Promise<void> {
+  const script = `(async () => {
+    for (let tries = 0; tries < 100; tries++) {
+      if (${condition}) return true
+      await new Promise((again) => setTimeout(again, 10))
+    }
+    return false
+  })()`
+  await until(condition, 30_000, () => page.evaluate(script))
 }
 
 /** Evaluates an expression that may use `body` (a `Body`), its `view` and its Markdown as `text`. */
@@ -17,7 +26,7 @@ export async function evaluateInEditor<T>(
   expression: string,
   id = 'body',
 ): Promise<T> {
-  await waitForEditor(page, id)
+  await waitInPage(page, `document.querySelector('.body-editor #${id}')?.checkVisibility()`)
   const body = `document.getElementById('${id}').closest('.body-editor').body`
   return (await page.evaluate(
     `((body, view = body.view, text = body.text.toJSON()) => (${expression}))(${body})`,
@@ -58,7 +67,7 @@ export async function useTool(page: Page, name: string, item?: string): Promise<
 export async function switchMode(page: Page): Promise<void> {
   const isRichText = await evaluateInEditor<boolean>(page, 'view.richText !== undefined')
   await useTool(page, 'Markdown')
-  await page.waitForSelector(isRichText ? '#body.cm-content' : '#body.ProseMirror')
+  await page.locator(isRichText ? '#body.cm-content' : '#body.ProseMirror').waitFor()
 }
 
 /** Drops a file at the end of the line that reads `line`. */

@@ -2,14 +2,10 @@
 
 import type { Browser, Page, Route } from 'playwright-core'
 import sharp from 'sharp'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import {
-  closeContext,
-  startBlogFixture,
-  waitForSaveStatus,
-  type BlogFixture,
-} from './blog-fixture.ts'
+import { variants } from '../support/rounds.ts'
+import { startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
 import { axeViolations, collectPageProblems, hasBrowser, openBrowser } from './chromium.ts'
 import {
   dropFile,
@@ -76,9 +72,7 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
 
   async function edit(body: string, mode?: string) {
     const post = await fixture.post({ title: 'Trip', body })
-    const context = await fixture.signedInContext(browser, 'ann')
-    onTestFinished(() => closeContext(context))
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/${post.id}`)
     if (mode === 'Markdown') await switchMode(page)
     await placeCaretAfter(page, body)
@@ -293,20 +287,24 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await expectBody(page, `${post.body}\n\n日本`)
   })
 
-  test.each(modes)('reuses an uploaded image in the body and as the cover, in %s', async (mode) => {
-    const { page, keys } = await edit('Text', mode)
-    await paste(page, blue)
-    await expectBody(page, 'Text\n\n![](blue)')
-    await page.route(/picker=/, (route) => route.abort(), { times: 1 })
-    await useTool(page, 'Insert', 'Media library')
-    await page.getByRole('dialog').getByText('Try again').click()
-    const file = page.getByRole('button', { name: 'blue.png' })
-    await file.click()
-    await keys.type('End')
-    await page.getByText('Choose from media library').click()
-    await file.press('Enter')
-    await expectBody(page, '![](blue)\n\nText\n\n![](blue)\n\n![](blue)\n\nEnd')
-  })
+  // In CI, “uploads files and covers” inserts images and covers in Markdown mode.
+  test.each(variants(1, modes))(
+    'reuses an uploaded image in the body and as the cover, in %s',
+    async (mode) => {
+      const { page, keys } = await edit('Text', mode)
+      await paste(page, blue)
+      await expectBody(page, 'Text\n\n![](blue)')
+      await page.route(/picker=/, (route) => route.abort(), { times: 1 })
+      await useTool(page, 'Insert', 'Media library')
+      await page.getByRole('dialog').getByText('Try again').click()
+      const file = page.getByRole('button', { name: 'blue.png' })
+      await file.click()
+      await keys.type('End')
+      await page.getByText('Choose from media library').click()
+      await file.press('Enter')
+      await expectBody(page, '![](blue)\n\nText\n\n![](blue)\n\n![](blue)\n\nEnd')
+    },
+  )
 
   test('moves selected text with a fast drag', async () => {
     const { page } = await edit('one two **three**')

@@ -1,10 +1,10 @@
 /** How the editor displays text, how the caret moves through it, and the tag field. */
 
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import type { PostInput } from '../../src/store/blog/blog.ts'
-import { closeContext, startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 import { axeViolations, hasBrowser, openBrowser } from './chromium.ts'
 import { evaluateInEditor, placeCaretAfter, readBody, switchMode } from './editor-body.ts'
 
@@ -33,9 +33,7 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
   async function edit(input: PostInput): Promise<{ page: Page; id: string }> {
     const { id } = await fixture.post({ title: 'Trip', ...input })
     const permissions = ['clipboard-read', 'clipboard-write']
-    const context = await fixture.signedInContext(browser, 'ann', { permissions })
-    onTestFinished(() => closeContext(context))
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann', { permissions })
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     await placeCaretAfter(page, '')
     return { page, id }

@@ -1,10 +1,10 @@
 /** The Undo and Redo buttons, the `/` menu, callouts and collapsed link definitions. */
 
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { auditPage, discardChanges } from './authors.ts'
-import { closeContext, startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { placeCaretAfter, readBody, switchMode } from './editor-body.ts'
 
@@ -34,9 +34,7 @@ describe.skipIf(!hasBrowser)("the editor's menus", { timeout: 60_000 }, () => {
   })
 
   async function openPost(body: string): Promise<Page> {
-    const context = await fixture.signedInContext(browser, 'ann', { width: 320, hasTouch: true })
-    onTestFinished(() => closeContext(context))
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann', { width: 320, hasTouch: true })
     const { id } = await fixture.post({ title: 'Trip', body, status: 'published' })
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     await placeCaretAfter(page, 'Go.')

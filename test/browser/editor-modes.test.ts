@@ -2,16 +2,10 @@
 
 import { decodeHTMLStrict } from 'entities/decode'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { auditPage } from './authors.ts'
-import {
-  closeContext,
-  password,
-  startBlogFixture,
-  waitForSaveStatus,
-  type BlogFixture,
-} from './blog-fixture.ts'
+import { password, startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
 import { collectPageProblems, hasBrowser, measureOverflow, openBrowser } from './chromium.ts'
 import { placeCaretAfter, readBody, selectText, switchMode, useTool } from './editor-body.ts'
 
@@ -30,11 +24,8 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
     await fixture.stop()
   })
 
-  async function openPage(name = 'ann', width = 1280): Promise<Page> {
-    const context = await fixture.signedInContext(browser, name, { width })
-    onTestFinished(() => closeContext(context))
-    return context.newPage()
-  }
+  const openPage = (name = 'ann', width = 1280): Promise<Page> =>
+    fixture.openTab(browser, name, { width })
 
   async function createPost(body = text): Promise<string> {
     const { id } = await fixture.post({ title: 'Trip', body, status: 'published' })
@@ -78,6 +69,8 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
   test('stays in rich text and says so while Markdown mode cannot be loaded', async () => {
     const page = await openPage()
     const hint = page.getByText('Markdown mode could not be loaded.')
+    // A route disables the cache, which may have the script from an earlier test.
+    await page.route(markdownScript, (route) => route.continue())
     await page.goto(await createPost())
     await placeCaretAfter(page, 'boats')
     await page.context().setOffline(true)
@@ -95,7 +88,7 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
 
   test('opens Markdown mode if rich text fails to render', async () => {
     const page = await openPage()
-    await page.addInitScript(`{
+    await using _ = await page.addInitScript(`{
       const create = document.createElement.bind(document)
       document.createElement = (tag) => create(tag === 'h2' ? 'not a tag' : tag)
     }`)

@@ -7,9 +7,9 @@ import { OperationError } from '../../src/common/errors.ts'
 import type { PostView } from '../../src/store/blog/blog.ts'
 import { basePath } from '../support/base-path.ts'
 import { until } from '../support/program.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
-  closeContext,
   closeOffline,
   startBlogFixture,
   signIn,
@@ -36,16 +36,15 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     await fixture.stop()
   })
   beforeEach(async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     post = await fixture.post({ title: 'Precious', body: text })
-    page = await ann.newPage()
+    page = await fixture.openTab(browser, 'ann')
+    ann = page.context()
     await page.goto(`${fixture.url}/admin/posts/${post.id}`)
     await placeCaretAfter(page, 'Another')
   })
-  afterEach(async () => {
+  afterEach(() => {
     fixture.riak.beforeGet = undefined
     fixture.riak.beforePut = undefined
-    await closeContext(ann)
   })
 
   const editedBody = text.replace('Another', 'Another good')
@@ -174,7 +173,8 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     expect(await page.locator('#title-error').count()).toBe(0)
   })
 
-  test.each(['closed', 'crashed'])(
+  // In CI, “merges offline edits from a closed tab” in `collaboration.test.ts` covers a closed tab.
+  test.each(variants(1, ['crashed', 'closed']))(
     'restores changes from a tab that %s while offline',
     async (outcome) => {
       await ann.setOffline(true)
@@ -211,8 +211,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     await page.keyboard.insertText('\nParagraph'.repeat(40))
     await waitForSaveStatus(page, 'Saved')
     await ann.setOffline(true)
-    const ben = await fixture.signedInContext(browser, 'ben')
-    const other = await ben.newPage()
+    const other = await fixture.openTab(browser, 'ben')
     await other.goto(page.url())
     await other.locator('#summary').fill('By Ben')
     // A saved value wins, and only the author of the other one gets a notice.
@@ -220,7 +219,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     await until('the summary is saved', 20_000, async () => {
       return (await fixture.readPost(post.id)).summary === 'By Ben'
     })
-    await closeContext(ben)
+    await other.goto('about:blank')
     await page.locator('#summary').fill('By Ann')
     await placeCaretAfter(page, 'Paragraph line.')
     await page.keyboard.type(' More')
@@ -253,6 +252,8 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     expect(await page.locator('#title').inputValue()).toHaveLength(5_000)
     await page.locator('#title').fill('Short')
 
+    // In CI, the narrower window covers an oversized body.
+    if (width > 320 && !isFullRun) return
     const longText = `('long text '.repeat(100) + '\\n\\n').repeat(1100)`
     await evaluateInEditor(
       page,

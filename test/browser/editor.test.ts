@@ -1,6 +1,6 @@
 /** The post editor: preview, autosave, saving and merging concurrent edits. */
 
-import type { Browser, BrowserContext, Page } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
@@ -14,7 +14,6 @@ import {
   measureOverflow,
 } from './chromium.ts'
 import {
-  closeContext,
   startBlogFixture,
   waitForSaveStatus,
   waitForErrorBanner,
@@ -37,7 +36,6 @@ const headingOverlapScript = `(() => {
 describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   let browser: Browser
   let fixture: BlogFixture
-  let ann: BrowserContext
 
   beforeAll(async () => {
     ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
@@ -46,21 +44,19 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await browser.close()
     await fixture.stop()
   })
-  afterEach(async () => {
+  afterEach(() => {
     fixture.riak.beforePut = undefined
-    await closeContext(ann)
   })
 
-  const edit = async (context: BrowserContext, id: string): Promise<Page> => {
-    const page = await context.newPage()
+  const edit = async (id: string, options = {}, name = 'ann'): Promise<Page> => {
+    const page = await fixture.openTab(browser, name, options)
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     return page
   }
 
   test('shows a live, sanitised preview that matches the public page', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Seen', body: text, status: 'published' })
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id)
     const problems = collectPageProblems(page, fixture.url)
     await page.click('#preview')
     const preview = page.frameLocator('iframe')
@@ -79,7 +75,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const shown = await frame.evaluate(styleScript('.prose p'))
     await page.click('#do-keep')
     await waitForSaveStatus(page, 'Your changes are live')
-    const reader = await ann.newPage()
+    const reader = await fixture.openTab(browser, 'ann')
     await reader.setViewportSize({ width: await frame.evaluate<number>('innerWidth'), height: 900 })
     await reader.goto(`${fixture.url}/posts/seen`)
     expect(await reader.evaluate(styleScript('.prose p'))).toEqual(shown)
@@ -89,9 +85,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('autosaves the working copy and leaves the published post unchanged until it is updated', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Kept', body: text, status: 'published' })
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id)
     await placeCaretAfter(page, 'Second')
     await page.keyboard.type(' and best')
     await waitForSaveStatus(page, 'Saved')
@@ -104,9 +99,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('ignores an Enter key that confirms an IME composition', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await edit(ann, (await fixture.post({ title: '京都', body: '- 寺' })).id)
-    const input = await ann.newCDPSession(page)
+    const page = await edit((await fixture.post({ title: '京都', body: '- 寺' })).id)
+    const input = await page.context().newCDPSession(page)
     // Safari sends the event after the composition ends; other browsers send it before.
     for (const eventInit of ['keyCode: 229', 'isComposing: true']) {
       for (const field of ['title', 'body']) {
@@ -128,9 +122,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test("merges another author's save while typing and preserves the caret position", async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Both', body: text })
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id)
     await placeCaretAfter(page, 'Third')
     const remoteEdit = { body: text.replace('First', 'Very first'), tags: ['together'] }
     await fixture.change(post, remoteEdit, 'ben')
@@ -147,9 +140,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('accepts a save after 30 minutes despite a concurrent edit (Ghost 9841)', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Long', body: text })
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id)
     fixture.advanceClock(1_800_000)
     await fixture.change(post, { summary: 'By Ben' }, 'ben')
     await placeCaretAfter(page, 'Second')
@@ -164,8 +156,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test("does not report a conflict for one author's overlapping saves on a slow server (Ghost 8969)", async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/new`)
     const id = /[0-9A-Z]{26}/.exec(page.url())![0]
     let release: () => void = () => undefined
@@ -192,8 +183,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('leaves no unsaved changes after a double click on Publish', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/new`)
     await page.locator('#title').fill('Twice')
 
@@ -203,8 +193,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('publishes with Ctrl+Enter from a field and with the button at the end of the form', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     const { id } = await fixture.post({ title: 'By keys', body: text })
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     await page.locator('#summary').press('Control+Enter')
@@ -221,14 +210,13 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('offers an outdated autosave instead of overwriting the newer revision (Gutenberg 79777)', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Newer', body: text })
     const old = { title: 'Newer', body: text.replace('Second', 'Old second') }
     const draft = { fields: old, basedOn: [post.revision], replaces: [] }
     await fixture.blog.drafts.save(post.id, 'ann', draft)
     const newer = text.replace('First', 'Newest first')
     await fixture.change(post, { body: newer }, 'ann')
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id)
     expect(await readBody(page)).toBe(newer)
     const offer = page.locator('.unsaved-texts')
     expect(await offer.textContent()).toContain('The post has been updated since')
@@ -244,9 +232,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('shows the current revision after back navigation (forem 21143, 4488)', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Back', body: text })
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id)
     await page.goto(`${fixture.url}/admin/posts`)
     await fixture.change(post, { body: 'All new.\n' }, 'ben')
     await page.goBack()
@@ -263,9 +250,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('drops an empty trailing list item on save but keeps one with content', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const { id } = await fixture.post({ title: 'Packed', body: '' })
-    const page = await edit(ann, id)
+    const page = await edit(id)
     const keys = page.keyboard
     await page.locator('#body').focus()
     await keys.type('- rope')
@@ -293,7 +279,6 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('keeps relations in the autosave sent by a closing tab', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const relations = [{ type: 'cites', to: 'https://tides.example/a' }]
     const { id } = await fixture.post({
       title: 'Tides',
@@ -301,7 +286,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       status: 'published',
       relations,
     })
-    const page = await edit(ann, id)
+    const page = await edit(id)
     await page.locator('#body').press('Control+End')
     await page.keyboard.type('One word.')
     await page.close({ runBeforeUnload: true })
@@ -309,7 +294,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await until('the autosave is stored', 30_000, async () => {
       return page.isClosed() && (await fixture.readUnsavedBody(id))?.includes('One word.')
     })
-    const reopened = await edit(ann, id)
+    const reopened = await edit(id)
     await until('the autosave is restored', 30_000, async () =>
       (await readBody(reopened)).includes('One word.'),
     )
@@ -323,9 +308,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   test('styles Markdown in the theme’s typeface without violating the CSP', async () => {
     const { look } = await fixture.blog.settings()
     await fixture.blog.changeSettings({ look: { ...look, fonts: 'book' } }, 'ann')
-    ann = await fixture.signedInContext(browser, 'ann')
     const { id } = await fixture.post({ title: 'Styled', body: '## Tides\n\nA **high** one.' })
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     const problems = collectPageProblems(page, fixture.url)
     const readStyle = (selector: string, name: string) =>
       page.evaluate(`getComputedStyle(document.querySelector('${selector}')).${name}`)
@@ -347,9 +331,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('opens a very long post as Markdown, renders only part of it, and finds text in the rest', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const body = `${'Some hay.\n\n'.repeat(20_000)}A needle.`
-    const page = await edit(ann, (await fixture.post({ title: 'Haystack', body })).id)
+    const page = await edit((await fixture.post({ title: 'Haystack', body })).id)
     await page.getByRole('button', { name: 'Markdown', pressed: true }).waitFor()
     expect(await page.locator('.cm-line').count()).toBeLessThan(200)
     await page.locator('#title').press('Control+f')
@@ -359,8 +342,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('opens the settings on a phone to show an invalid field', async () => {
-    ann = await fixture.signedInContext(browser, 'ann', { width: 390 })
-    const page = await edit(ann, (await fixture.post({ title: 'Phone', body: text })).id)
+    const page = await edit((await fixture.post({ title: 'Phone', body: text })).id, { width: 390 })
     const toggle = page.getByRole('button', { name: 'Post settings' })
     await toggle.click()
     await page.getByText('Relations and redirects').click()
@@ -373,31 +355,29 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('shows who else has the post open before anyone types', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Open', body: text })
-    const annPage = await edit(ann, post.id)
+    const annPage = await edit(post.id)
     const others = annPage.locator('#others')
     expect(await others.textContent()).toBe('')
-    const ben = await fixture.signedInContext(browser, 'ben')
-    const benPage = await edit(ben, post.id)
+    const benPage = await edit(post.id, {}, 'ben')
     await benPage.locator('#others', { hasText: 'Ann is also editing this post.' }).waitFor()
     // Simulate Ann returning to her window.
     await until('Ben is listed as an editor', 30_000, async () => {
       await annPage.evaluate("dispatchEvent(new Event('focus'))")
       return (await others.textContent())?.includes('Ben is also editing')
     })
-    await closeContext(ben)
   })
 
   test('embeds a video URL that makes no request until clicked, and then contacts only its provider', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
     const video = 'https://youtu.be/jNQXAC9IVRw'
     await fixture.post({ title: 'A film', body: `See:\n${video}\n`, status: 'published' })
     const site = 'https://www.youtube-nocookie.com'
-    await ann.route(`${site}/**`, (route) =>
-      route.fulfill({ contentType: 'text/html', body: '<p>It plays.' }),
-    )
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
+    await page
+      .context()
+      .route(`${site}/**`, (route) =>
+        route.fulfill({ contentType: 'text/html', body: '<p>It plays.' }),
+      )
     const problems = collectPageProblems(page, fixture.url)
     await page.goto(`${fixture.url}/posts/a-film`)
     const card = page.getByRole('link', { name: 'Video on YouTube' })
@@ -413,12 +393,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
 
   test("interprets the publish date in the blog's time zone, not the browser's", async () => {
     await fixture.blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
-    ann = await fixture.signedInContext(browser, 'ann', {
-      timezoneId: 'America/New_York',
-      locale: 'en-GB',
-    })
     const post = await fixture.post({ title: 'Tomorrow', body: text })
-    const page = await edit(ann, post.id)
+    const page = await edit(post.id, { timezoneId: 'America/New_York', locale: 'en-GB' })
     const ahead = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
     await page.getByLabel('Publish date').fill(`${ahead}T09:30`)
     await page.getByRole('button', { name: 'Schedule' }).first().click()
@@ -432,8 +408,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('collapses advanced fields unless they have a value or an error', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await edit(ann, (await fixture.post({ title: 'One part', body: '' })).id)
+    const page = await edit((await fixture.post({ title: 'One part', body: '' })).id)
     const [relations, fold] = [
       page.getByLabel('Relations'),
       page.getByText('Relations and redirects'),
@@ -452,8 +427,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   })
 
   test('creates and publishes a post by keyboard alone', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await ann.newPage()
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts`)
     const tabTo = async (selector: string, key = 'Tab'): Promise<void> => {
       for (let stops = 0; stops < 60; stops++) {
@@ -494,11 +468,10 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   test.each([1280, 320])(
     'has no axe violations, overflow or overlapping controls at %i px',
     async (width) => {
-      ann = await fixture.signedInContext(browser, 'ann', { width })
       const post = await fixture.post({ title: 'For all', body: text, tags: ['one'] })
       const draft = { fields: { title: 'x', body: 'y' }, basedOn: [], replaces: [] }
       await fixture.blog.drafts.save(post.id, 'ann', draft)
-      const page = await ann.newPage()
+      const page = await fixture.openTab(browser, 'ann', { width })
       for (const path of ['/admin/posts', `/admin/posts/${post.id}`, '/admin/posts/new']) {
         await page.goto(fixture.url + path)
         if (width > 1000 && path.includes(post.id)) {

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { png } from '../support/files.ts'
 import { until } from '../support/program.ts'
 import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
-import { hasFirefox, openFirefox, openWindow } from './firefox.ts'
+import { hasFirefox, openFirefox, switchUser } from './firefox.ts'
 import { dropFile, placeCaretAfter, readBody } from './editor-body.ts'
 
 const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
@@ -20,6 +20,12 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
 
   beforeAll(async () => {
     ;[browser, fixture] = await Promise.all([openFirefox(), startBlogFixture()])
+    page = (await browser.pages())[0]!
+    await page.setViewport({ width: 1280, height: 900 })
+    page.on('pageerror', (error) => errors.push(String(error)))
+    page.on('console', (message) => {
+      if (message.type() === 'error') errors.push(message.text())
+    })
   })
   afterAll(async () => {
     await browser.close()
@@ -30,11 +36,10 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   })
 
   const open = async (path: string, name?: string): Promise<void> => {
-    page = await openWindow(browser, fixture, name)
-    page.on('pageerror', (error) => errors.push(String(error)))
-    page.on('console', (message) => {
-      if (message.type() === 'error') errors.push(message.text())
-    })
+    if (page.url().startsWith(fixture.url)) await page.evaluate('localStorage.clear()')
+    // An open editor would report the change of user as an error.
+    await page.goto('about:blank')
+    await switchUser(browser, fixture, name)
     await page.goto(fixture.url + path)
   }
   const readValue = (selector: string): Promise<string> =>
@@ -127,12 +132,14 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await page.type('#body', 'Seen from Firefox')
     await Promise.all([page.waitForNavigation(), page.click('#respond button:not([name])')])
     await page.waitForSelector('#comment-notice')
-    const reader = page
     await open('/admin/comments', 'ben')
-    await page.click('button[aria-label="Approve: comment by Ada"]')
+    await Promise.all([
+      page.waitForNavigation(),
+      page.click('button[aria-label="Approve: comment by Ada"]'),
+    ])
     await until('the comment is public', 30_000, async () => {
-      await reader.goto(`${fixture.url}/posts/asked`)
-      return reader.$eval('#comments', (all) => all.textContent.includes('Seen from Firefox'))
+      await open('/posts/asked')
+      return page.$eval('#comments', (all) => all.textContent.includes('Seen from Firefox'))
     })
   })
 })

@@ -1,8 +1,9 @@
 /** A generated Markdown blog that has the URLs the browser tests request from the Node.js blog. */
 
 import { makeText, seeded, writePosts, type BlogPost } from '../bench/blog-data.ts'
+import { rounds } from '../support/rounds.ts'
 
-const shortPostCount = 1_000
+export const shortPostCount: number = rounds(60, 1_000)
 const dayMs = 86_400_000
 
 function createPost(slug: string, title: string, date: string, body: string): BlogPost {

@@ -2,14 +2,14 @@
 
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { Browser } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { presetNames } from '../../buckets/sites/theme.ts'
 import { basePath } from '../support/base-path.ts'
 import { variants } from '../support/rounds.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
-import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
+import { hasBrowser, openBrowser } from './chromium.ts'
 
 /** Splits HTML at every boundary between a tag and text. */
 const aroundTags = /(?<=>)(?=[^<])|(?<=[^>])(?=<)/
@@ -80,11 +80,16 @@ describe.skipIf(!hasBrowser)('incremental rendering', () => {
   let sample: ServedSample
   let tagProxy: SlowProxy
   let blockProxy: SlowProxy
+  let pages: Page[]
   beforeAll(async () => {
     sample = await serveSample()
     tagProxy = await startSlowProxy(sample.url, aroundTags, 24)
     blockProxy = await startSlowProxy(sample.url, afterBlocks, 80)
     browser = await openBrowser()
+    pages = await Promise.all(
+      [1280, 320].map((width) => browser.newPage({ viewport: { width, height: 900 } })),
+    )
+    for (const page of pages) await page.addInitScript(watchShifts)
   })
   afterAll(async () => {
     await browser.close()
@@ -93,18 +98,18 @@ describe.skipIf(!hasBrowser)('incremental rendering', () => {
     sample.close()
   })
 
-  const recordShifts = (url: string, width: number): Promise<unknown> =>
-    withNewPage(browser, { width }, async (page) => {
-      await page.addInitScript(watchShifts)
-      await page.goto(url, { waitUntil: 'load', timeout: 0 })
-      return page.evaluate('window.moved')
-    })
+  const recordShifts = (url: string): Promise<unknown[]> =>
+    Promise.all(
+      pages.map(async (page) => {
+        await page.goto(url, { waitUntil: 'load', timeout: 0 })
+        return page.evaluate('window.moved')
+      }),
+    )
 
   test.each(['/?page=2', '/posts/short', '/tags', '/archive/2016', '/search?q=consistency'])(
     '%s has no layout shifts at either width, wherever the HTML is split',
     async (path) => {
-      const shifts = [1280, 320].map((width) => recordShifts(tagProxy.url + path, width))
-      expect(await Promise.all(shifts)).toEqual([[], []])
+      expect(await recordShifts(tagProxy.url + path)).toEqual([[], []])
     },
   )
 
@@ -113,8 +118,7 @@ describe.skipIf(!hasBrowser)('incremental rendering', () => {
     async (preset) => {
       await sample.blog.changeSettings({ look: { preset, home: 'excerpts' } }, 'ann')
       for (const path of variants(1, ['/', '/?page=2', '/tags'])) {
-        const shifts = [1280, 320].map((width) => recordShifts(blockProxy.url + path, width))
-        const found = await Promise.all(shifts)
+        const found = await recordShifts(blockProxy.url + path)
         expect(found, `${path}: ${found.join()}`).toEqual([[], []])
       }
     },

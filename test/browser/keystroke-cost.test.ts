@@ -16,8 +16,7 @@ test.skipIf(!hasBrowser)(
     const [browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
     onTestFinished(() => browser.close().then(fixture.stop))
     const { id } = await fixture.post({ title: 'Long', body: createLongBody(500_000) })
-    const context = await fixture.signedInContext(browser, 'ann', { width: 1000 })
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'ann', { width: 1000 })
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     for (const key of variants(1, ['End', 'Home'] as const)) {
       const perKeyMs = await measureKeystrokeMs(page, key)

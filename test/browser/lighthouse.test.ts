@@ -12,7 +12,7 @@ import type { Result } from 'lighthouse'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { freePort } from '../support/program.ts'
-import { variants } from '../support/rounds.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 import { typicalPostPath, importedBlogUrl } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
@@ -25,7 +25,8 @@ const contentAudits = new Set([
 ])
 /** The maximum number of attempts when Lighthouse fails to record a trace. */
 const runsMax = 3
-const categories = ['performance', 'accessibility', 'best-practices', 'seo'] as const
+/** In CI, `page-weight.test.ts` covers layout shifts, which are the only performance result that is checked. */
+const categories = ['accessibility', 'best-practices', 'seo', ...(isFullRun ? ['performance'] : [])]
 
 interface AuditResult {
   /** The score of each category from 0 to 100, excluding content audits. */
@@ -63,6 +64,7 @@ async function runAudit(url: string, port: number): Promise<AuditResult | undefi
     output: 'json',
     logLevel: 'error',
     disableFullPageScreenshot: true,
+    onlyCategories: categories,
   })
   const report = found?.lhr
   if (report === undefined || report.runtimeError !== undefined) {
@@ -108,14 +110,15 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
         throw new Error(`Lighthouse could not audit ${path} in ${runsMax} attempts`)
       const { scores, lost, lcpMs, cls, tbtMs } = result
       const { performance, ...others } = scores
-      console.log(
-        `${path}: performance ${performance}, LCP ${Math.round(lcpMs)} ms, TBT ${Math.round(tbtMs)} ms`,
-        lost.length === 0 ? '' : `\n  ${lost.join('\n  ')}`,
-      )
+      if (isFullRun)
+        console.log(
+          `${path}: performance ${performance}, LCP ${Math.round(lcpMs)} ms, TBT ${Math.round(tbtMs)} ms`,
+          lost.length === 0 ? '' : `\n  ${lost.join('\n  ')}`,
+        )
       const isCounted = (each: string): boolean =>
         !each.endsWith('(post content)') && !each.startsWith('performance: ')
       expect({ others, lost: lost.filter(isCounted) }).toEqual({ others: perfect, lost: [] })
-      expect(cls).toBe(0)
+      if (isFullRun) expect(cls).toBe(0)
     },
   )
 })

@@ -77,8 +77,7 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
   })
 
   test.each(variants(1, [320, 1280]))('wrap on every admin page at %d px', async (width) => {
-    const admin = await fixture.signedInContext(browser, 'dan', { width })
-    const page = await admin.newPage()
+    const page = await fixture.openTab(browser, 'dan', { width })
     await page.goto(`${fixture.url}/admin`)
     const menu = await page.evaluate<string[]>(
       "[...document.querySelectorAll('.top nav a, .shortcuts a')].map(({ pathname }) => pathname)",
@@ -87,6 +86,5 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
     for (const path of ['/admin', ...menu, post, `${post}/history`, `${post}/around`]) {
       await expectNoOverflow(page, path)
     }
-    await admin.close()
   })
 })

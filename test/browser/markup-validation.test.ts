@@ -14,6 +14,7 @@ import {
   type ServedSample,
 } from './blogs.ts'
 import { validateAtom, validateJsonFeed, validateRss, validateSitemap } from './feed-validators.ts'
+import { shortPostCount } from './generated-blog.ts'
 
 let sample: ServedSample
 beforeAll(async () => {
@@ -107,7 +108,7 @@ describe('the sitemap is valid and has no duplicate URLs', () => {
       urls.push(...year.urls)
     }
     expect(new Set(urls).size).toBe(urls.length)
-    if (isImported) expect(urls.length).toBeGreaterThan(1_000)
+    if (isImported) expect(urls.length).toBeGreaterThan(shortPostCount)
     expect(await get('/robots.txt')).toContain(`Sitemap: ${origin}/sitemap.xml`)
   })
 })

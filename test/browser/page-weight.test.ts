@@ -2,7 +2,7 @@
 
 import { get } from 'node:http'
 import { brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib'
-import type { Browser } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
@@ -15,7 +15,7 @@ import {
   serveSample,
 } from './blogs.ts'
 import type { ServedSample } from './blogs.ts'
-import { withNewPage, hasBrowser, collectPageProblems, openBrowser } from './chromium.ts'
+import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
 let sample: ServedSample
 beforeAll(async () => {
@@ -114,8 +114,18 @@ describe('gzipped size', () => {
 
 describe.skipIf(!hasBrowser)('page loading', () => {
   let browser: Browser
+  let page: Page
+  let requested: string[] = []
+
   beforeAll(async () => {
     browser = await openBrowser()
+    page = await browser.newPage()
+    page.on('request', (request) => requested.push(request.url()))
+    await page.addInitScript(watchShifts)
+    // A cached image or font could hide a shift.
+    const devtools = await page.context().newCDPSession(page)
+    await devtools.send('Network.enable')
+    await devtools.send('Network.setCacheDisabled', { cacheDisabled: true })
   })
   afterAll(() => browser.close())
 
@@ -128,24 +138,24 @@ describe.skipIf(!hasBrowser)('page loading', () => {
   `
 
   async function visit(origin: string, path: string, width: number): Promise<void> {
-    await withNewPage(browser, { width }, async (page) => {
-      const { foreign } = collectPageProblems(page, origin)
-      await page.addInitScript(watchShifts)
-      await page.goto(origin + path, { waitUntil: 'load' })
-      // Scroll to the bottom to trigger lazy loading, which must not shift the content.
-      await page.evaluate('window.scrollTo(0, document.body.scrollHeight)')
-      await page.waitForFunction(() =>
-        Array.from(document.images).every(
-          (image) => image.complete || !image.src.startsWith(location.origin),
-        ),
-      )
-      // A shift is reported after the frame that shows it.
-      await page.evaluate(
-        'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))',
-      )
-      expect(await page.evaluate('window.shifted')).toBe(0)
-      expect(foreign).toEqual([])
-    })
+    requested = []
+    await page.setViewportSize({ width, height: 900 })
+    await page.goto(origin + path, { waitUntil: 'load' })
+    // Scroll to the bottom to trigger lazy loading, which must not shift the content.
+    await page.evaluate('window.scrollTo(0, document.body.scrollHeight)')
+    await page.waitForFunction(() =>
+      Array.from(document.images).every(
+        (image) => image.complete || !image.src.startsWith(location.origin),
+      ),
+    )
+    // A shift is reported after the frame that shows it.
+    await page.evaluate(
+      'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))',
+    )
+    expect(await page.evaluate('window.shifted')).toBe(0)
+    expect(requested.filter((url) => !url.startsWith(origin) && !url.startsWith('data:'))).toEqual(
+      [],
+    )
   }
 
   test.each(samplePaths)('%s has no third-party requests or layout shifts', async (path) => {
@@ -168,16 +178,16 @@ describe.skipIf(!hasBrowser)('page loading', () => {
       { by: 'vilem' },
     )
     const tops = (javaScriptEnabled: boolean): Promise<(number | undefined)[]> =>
-      withNewPage(browser, { width: 320, javaScriptEnabled }, async (page) => {
-        await page.goto(`${sample.url}/pages/code`, { waitUntil: 'load' })
-        expect(await page.locator('.code button').count()).toBe(javaScriptEnabled ? 5 : 0)
-        const blocks = await page.locator('pre, .prose p, .foot').all()
+      withNewPage(browser, { width: 320, javaScriptEnabled }, async (tab) => {
+        await tab.goto(`${sample.url}/pages/code`, { waitUntil: 'load' })
+        expect(await tab.locator('.code button').count()).toBe(javaScriptEnabled ? 5 : 0)
+        const blocks = await tab.locator('pre, .prose p, .foot').all()
         return Promise.all(blocks.map(async (block) => (await block.boundingBox())?.y))
       })
     expect(await tops(true)).toEqual(await tops(false))
   })
 
-  test.for(importedBlogPaths)(
+  test.for([...importedBlogPaths, typicalPostPath])(
     '%s of the imported blog has no third-party requests or layout shifts',
     async (path) => {
       const baseUrl = importedBlogUrl()

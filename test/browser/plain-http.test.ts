@@ -70,7 +70,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
 
   beforeAll(async () => {
     const rules = names.map((name) => `MAP ${name} 127.0.0.1`).join(', ')
-    browser = await openBrowser([`--host-resolver-rules=${rules}`])
+    browser = await openBrowser([`--host-resolver-rules=${rules}, MAP * ~NOTFOUND`])
     thirdParty = await startThirdPartyServer()
     server = await serve({ RINGPOST_DATA: join(folder.path, 'data') })
     blog = `http://blog.test:${new URL(server.url).port}${basePath}`

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { presetNames } from '../../buckets/sites/theme.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
-import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
+import { hasBrowser, openBrowser } from './chromium.ts'
 
 const folder = process.env['SCREENSHOTS']
 
@@ -39,10 +39,12 @@ async function savePdf(page: Page, name: string): Promise<void> {
 describe.skipIf(!hasBrowser)('print stylesheet', () => {
   let browser: Browser
   let sample: ServedSample
+  let page: Page
 
   beforeAll(async () => {
     sample = await serveSample()
     browser = await openBrowser()
+    page = await browser.newPage({ viewport: { width: 720, height: 900 } })
     const create = { width: 1_600, height: 1_000, channels: 3, background: '#3a6ea5' } as const
     const bytes = await sharp({ create }).jpeg().toBuffer()
     const metadata = { name: 'lake.jpg', contentType: 'image/jpeg', by: 'ann' }
@@ -58,23 +60,22 @@ describe.skipIf(!hasBrowser)('print stylesheet', () => {
 
   test.each(presetNames)(
     'prints the %s theme dark on white without interactive elements',
-    (preset) =>
-      withNewPage(browser, { width: 720 }, async (page) => {
-        await sample.blog.changeSettings({ look: { preset, accent: '#ffcc00' } }, 'ann')
+    async (preset) => {
+      await sample.blog.changeSettings({ look: { preset, accent: '#ffcc00' } }, 'ann')
+      for (const path of ['/', '/posts/everything', '/posts/lake']) {
+        await page.goto(sample.url + path)
         for (const colorScheme of ['dark', 'light'] as const) {
           await page.emulateMedia({ media: 'print', colorScheme })
-          for (const path of ['/', '/posts/everything', '/posts/lake']) {
-            await page.goto(sample.url + path)
-            const name = `${preset}-${colorScheme}-${path.split('/').at(-1) || 'home'}`
-            await savePdf(page, name)
-            expect(await page.evaluate(printProblemsScript), name).toEqual({
-              useless: [],
-              pale: [],
-              dark: [],
-              wide: [],
-            })
-          }
+          const name = `${preset}-${colorScheme}-${path.split('/').at(-1) || 'home'}`
+          await savePdf(page, name)
+          expect(await page.evaluate(printProblemsScript), name).toEqual({
+            useless: [],
+            pale: [],
+            dark: [],
+            wide: [],
+          })
         }
-      }),
+      }
+    },
   )
 })

@@ -3,9 +3,9 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { isFullRun } from '../support/rounds.ts'
 import { auditLayouts, auditPage, confirmPublication } from './authors.ts'
 import {
-  closeContext,
   password,
   startBlogFixture,
   waitForErrorBanner,
@@ -53,7 +53,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
       .post.id
 
   async function edit(account: string, id: string): Promise<Page> {
-    const page = await (await fixture.signedInContext(browser, account)).newPage()
+    const page = await fixture.openTab(browser, account)
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     await page.locator('.body-editor').waitFor()
     return page
@@ -71,26 +71,28 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await page.getByText('Revision restored.').waitFor()
   }
 
-  test('Restore puts an early draft into the editor, and leaves the public post and its closed comments alone', async () => {
-    const draft = await fixture.post({ title: 'Notes', body: 'Private notes.' })
-    const live = { body: 'Final text.', status: 'published', commentsClosed: true } as const
-    await fixture.change(draft, { ...live, webOnly: true }, 'ann')
-    const page = await edit('ann', draft.id)
-    await restoreFirstRevision(page, draft.id)
-    expect(await readBody(page)).toBe('Private notes.')
-    expect(await page.locator('#comments').inputValue()).toBe('closed')
-    expect(await fixture.readPost(draft.id)).toMatchObject(live)
-    await closeContext(page.context())
-  })
+  // In CI, `stale-forms.test.ts` covers the post, and `working-copy.test.ts` the restored text in the editor.
+  test.runIf(isFullRun)(
+    'Restore puts an early draft into the editor, and leaves the public post and its closed comments alone',
+    async () => {
+      const draft = await fixture.post({ title: 'Notes', body: 'Private notes.' })
+      const live = { body: 'Final text.', status: 'published', commentsClosed: true } as const
+      await fixture.change(draft, { ...live, webOnly: true }, 'ann')
+      const page = await fixture.openTab(browser, 'ann')
+      await restoreFirstRevision(page, draft.id)
+      expect(await readBody(page)).toBe('Private notes.')
+      expect(await page.locator('#comments').inputValue()).toBe('closed')
+      expect(await fixture.readPost(draft.id)).toMatchObject(live)
+    },
+  )
 
   test('Restore brings a deleted, scheduled post back as a draft', async () => {
     const publishedAt = '2990-01-01T00:00:00Z'
     const post = await fixture.post({ title: 'Later', body, status: 'published', publishedAt })
     await fixture.change(post, { status: 'deleted' }, 'ann')
-    const page = await edit('ann', post.id)
+    const page = await fixture.openTab(browser, 'ann')
     await restoreFirstRevision(page, post.id)
     expect(await fixture.readPost(post.id)).toMatchObject({ status: 'draft', body })
-    await closeContext(page.context())
   })
 
   test('asks again, with a diff, if a contributor saves while the publisher is confirming', async () => {
@@ -116,7 +118,6 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
       body: `${body} Unreviewed.`,
       conflicts: [],
     })
-    await Promise.all([editor, contributor].map((page) => closeContext(page.context())))
   })
 
   test('submitting for review shows a notice, and the button then says Update', async () => {
@@ -125,21 +126,19 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await button(page, 'Update').waitFor()
     expect(await page.textContent('#said')).toContain('Submitted for review.')
     expect(await button(page, 'Submit for review').count()).toBe(0)
-    await closeContext(page.context())
   })
 
   test('choosing “published” on the conflict page leads to the publish step', async () => {
     const draft = await fixture.readPost(await createDraft())
     await fixture.change(draft, { status: 'published' }, 'ann')
     await fixture.change(draft, { status: 'draft', body: 'Unreviewed.' }, 'ines-lind')
-    const page = await edit('ann', draft.id)
+    const page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/${draft.id}/conflicts`)
     await button(page, 'Use Ann’s version').click()
     await page.getByText('Includes changes by Ines Lind.').waitFor()
     await button(page, 'Go back').click()
     await button(page, 'Use Ann’s version').waitFor()
     expect((await fixture.readPost(draft.id)).status).toBe('draft')
-    await closeContext(page.context())
   })
 
   test('Update fails visibly while offline, and is not sent on reconnecting', async () => {
@@ -157,7 +156,6 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await button(page, 'Update').click()
     await waitForSaveStatus(page, 'Your changes are live')
     expect((await fixture.readPost(post.id)).body).toBe('Calmer text.')
-    await closeContext(page.context())
   })
 
   test('Ctrl+Enter asks first although the newsletter is off, and Back works after publishing', async () => {
@@ -174,15 +172,13 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await page.goBack()
     await page.locator('.status-badge.published').waitFor()
     await fixture.blog.newsletter.setEnabled(true, 'dora')
-    await closeContext(page.context())
   })
 
   test.each([true, false])(
     'Enter in a field, checkbox or radio button neither publishes nor discards changes (JavaScript: %s)',
     async (javaScriptEnabled) => {
       const { id } = await fixture.post({ title: 'Live', body: 'Public.', status: 'published' })
-      const context = await fixture.signedInContext(browser, 'ann', { javaScriptEnabled })
-      const page = await context.newPage()
+      const page = await fixture.openTab(browser, 'ann', { javaScriptEnabled })
       await page.goto(`${fixture.url}/admin/posts/${id}`)
       // The first visible button is Preview or Update, and later Discard changes.
       for (const text of ['Half a thought', 'Another half']) {
@@ -199,8 +195,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
         expect((await fixture.readPost(id)).body).toBe('Public.')
         expect(await page.textContent('#unpublished')).toContain('Unpublished changes')
       }
-      expect(context.pages()).toHaveLength(1)
-      await closeContext(context)
+      expect(page.context().pages()).toHaveLength(1)
     },
   )
 
@@ -225,7 +220,6 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
       webOnly: true,
     })
     expect(await fixture.readUnsavedBody(id)).toBeUndefined()
-    await closeContext(page.context())
   })
 
   test('aligns “Change date” with its field, and gives “Go back” a visible edge', async () => {
@@ -233,7 +227,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     // At this width the step has one column, in which the field and the button fit on one line.
     await page.setViewportSize({ width: 800, height: 800 })
     await button(page, 'Publish').click()
-    await page.waitForSelector('#confirm')
+    await page.locator('#confirm').waitFor()
     await page.waitForLoadState()
     const findCentre = async (box: ReturnType<Page['locator']>): Promise<number> => {
       const { y, height } = (await box.boundingBox())!
@@ -245,7 +239,6 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     const readBorder = (value: string): Promise<string> =>
       page.evaluate(`getComputedStyle(document.querySelector('[value=${value}]')).borderColor`)
     expect(await readBorder('back')).toBe(await readBorder('date'))
-    await closeContext(page.context())
   })
 
   test('warns that a future date takes a live post offline', async () => {
@@ -256,18 +249,16 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await page.getByText('A future date takes it offline').waitFor()
     await auditLayouts(page, 'publish-future-date')
     expect((await fixture.readPost(post.id)).revision).toBe(post.revision)
-    await closeContext(page.context())
   })
 
   test('previews the email of a bulk action, and is accessible at both widths in light and dark', async () => {
     const id = await createDraft()
-    const context = await fixture.signedInContext(browser, 'dora')
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'dora')
     const problems = collectPageProblems(page, fixture.url)
     await page.goto(`${fixture.url}/admin/posts`)
     await page.locator(`[name='post[]'][value='${id}']`).check()
     await page.getByRole('button', { name: 'Publish', exact: true }).click()
-    await page.waitForSelector('#confirm')
+    await page.locator('#confirm').waitFor()
     await page.waitForLoadState()
     expect(problems).toEqual({ errors: [], foreign: [] })
     await page.frameLocator('iframe').getByText('very quiet', { exact: true }).waitFor()
@@ -278,15 +269,13 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await fixture.blog.newsletter.announce()
     await page.goto(`${fixture.url}/admin/posts/${id}/delivery`)
     await auditPage(page, 'publish-delivery')
-    await closeContext(context)
   })
 
   test.each([false, true])(
     'preserves typed text through going back and a test email (JavaScript: %s)',
     async (javaScriptEnabled) => {
       const id = await createDraft()
-      const context = await fixture.signedInContext(browser, 'dora', { javaScriptEnabled })
-      const page = await context.newPage()
+      const page = await fixture.openTab(browser, 'dora', { javaScriptEnabled })
       const press = (name: string) =>
         page.getByRole('button', { name, exact: true }).first().press('Enter')
       await page.goto(`${fixture.url}/admin/posts/${id}`)
@@ -306,7 +295,6 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
         status: 'published',
         webOnly: true,
       })
-      await closeContext(context)
     },
   )
 })

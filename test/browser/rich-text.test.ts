@@ -2,16 +2,10 @@
 
 import type { Browser, Locator, Page, Route } from 'playwright-core'
 import sharp from 'sharp'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { basePath } from '../support/base-path.ts'
-import {
-  closeContext,
-  password,
-  startBlogFixture,
-  waitForSaveStatus,
-  type BlogFixture,
-} from './blog-fixture.ts'
+import { password, startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
 import {
   axeViolations,
   collectPageProblems,
@@ -104,11 +98,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
 
   async function open(path: string, view = {}): Promise<Page> {
     const permissions = ['clipboard-read', 'clipboard-write']
-    const context = await fixture.signedInContext(browser, 'dora', { permissions, ...view })
-    onTestFinished(() => closeContext(context))
-    // The email's image has the fixture's public URL, which lacks its port.
-    await context.route('http://127.0.0.1/**', (route) => route.fulfill({ body: buffer }))
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, 'dora', { permissions, ...view })
     await page.goto(fixture.url + path)
     return page
   }
@@ -123,6 +113,8 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     'publishes and emails a recipe as shown, written by $input at $width px',
     async ({ input, ...view }) => {
       const page = await open('/admin/posts/new', view)
+      // The email's image has the fixture's public URL, which lacks its port.
+      await page.context().route('http://127.0.0.1/**', (route) => route.fulfill({ body: buffer }))
       const problems = collectPageProblems(page, fixture.url)
       const press = async (name: string, shortcut?: string): Promise<void> => {
         const button = page.getByRole('button', { name, exact: true }).first()

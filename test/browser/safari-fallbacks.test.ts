@@ -1,7 +1,7 @@
 /** Editor fallbacks for features that Safari lacks, tested by emulating Safari's behaviour in Chromium. */
 
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { png } from '../support/files.ts'
 import { until } from '../support/program.ts'
@@ -18,9 +18,10 @@ describe.skipIf(!hasBrowser)('editor with Safari limitations', { timeout: 60_000
 
   beforeAll(async () => {
     ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
-    const context = await fixture.signedInContext(browser, 'ann')
+  })
+  beforeEach(async () => {
     const { id } = await fixture.post({ title: 'Long', body: lines.join('\n\n') })
-    page = await context.newPage()
+    page = await fixture.openTab(browser, 'ann')
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     await page.click('#preview')
     await page.frameLocator('iframe').getByText('Paragraph 59.').waitFor()

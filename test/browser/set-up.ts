@@ -1,5 +1,5 @@
 /**
- * Imports a large blog once per run and serves it with the built server. A failure here stops the run.
+ * Imports a blog once per run and serves it with the built server. A failure here stops the run.
  * The blog is generated unless `TEST_CORPUS` is set. `REAL_BLOG` names a server that is already running.
  */
 

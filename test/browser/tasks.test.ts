@@ -4,7 +4,7 @@
  */
 
 import type { Browser, Locator, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
 import {
   hasBrowser,
@@ -175,10 +175,10 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
       },
     }
     fixture = await startBlogFixture({ imports })
+    onTestFinished(fixture.stop)
     const eva = { name: 'eva', role: 'admin', password: 'a good long password', displayName: 'Eva' }
     await fixture.blog.authors.add({ ...eva, role: 'admin' }, 'tests')
   })
-  afterEach(() => fixture.stop())
   afterAll(() => browser.close())
 
   const inputModes: readonly (readonly [string, object])[] = [
@@ -188,12 +188,11 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
   test.each(variants(1, inputModes))(
     'completes ten common tasks by %s in the expected number of clicks',
     async (inputMode, view) => {
-      const context = await fixture.signedInContext(browser, 'eva', view)
+      const page = await fixture.openTab(browser, 'eva', view)
+      page.setDefaultTimeout(60_000)
+      const { errors } = collectPageProblems(page, fixture.url)
       const counted = new Map<string, number>()
       for (const [name, task] of Object.entries(tasks)) {
-        const page = await context.newPage()
-        page.setDefaultTimeout(60_000)
-        const { errors } = collectPageProblems(page, fixture.url)
         let clicks = 0
         const press = async (target: Locator | string): Promise<void> => {
           clicks += 1
@@ -210,7 +209,6 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
         expect(errors, name).toEqual([])
         await saveScreenshot(page, `task-${name}-${inputMode}`)
         counted.set(name, clicks)
-        await page.close()
       }
       expect(counted).toEqual(expectedClicks)
     },

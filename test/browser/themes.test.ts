@@ -19,6 +19,11 @@ import {
   measureZoomedOverflow,
 } from './chromium.ts'
 
+const views = [
+  [1280, 'light'],
+  [320, 'dark'],
+] as const
+
 const watchShifts = `
   window.shifted = 0
   new PerformanceObserver((list) => {
@@ -53,17 +58,16 @@ describe.skipIf(!hasBrowser)('theme', () => {
     sample.close()
   })
 
-  async function auditPage(page: Page, name: string): Promise<void> {
-    for (const [width, colorScheme] of [
-      [1280, 'light'],
-      [320, 'dark'],
-    ] as const) {
+  /** @param turn - selects the view in which CI runs axe. It alternates between a theme's pages, and between themes. */
+  async function auditPage(page: Page, name: string, turn: number): Promise<void> {
+    for (const [index, [width, colorScheme]] of views.entries()) {
       const view = `${name}, ${width} px, ${colorScheme}`
       await page.setViewportSize({ width, height: 900 })
       await page.emulateMedia({ colorScheme })
       await saveScreenshot(page, view)
       expect(await measureOverflow(page), view).toBeLessThanOrEqual(0)
-      expect(await axeViolations(page), view).toEqual([])
+      if (isFullRun || index === turn % views.length)
+        expect(await axeViolations(page), view).toEqual([])
     }
     expect(await measureZoomedOverflow(page), `${name} at 200% font size`).toBeLessThanOrEqual(0)
     const ariaTree = await page.locator('body').ariaSnapshot()
@@ -83,6 +87,7 @@ describe.skipIf(!hasBrowser)('theme', () => {
           if (family !== undefined) fonts.add(family)
         })
         await page.addInitScript(watchShifts)
+        let turn = presetNames.indexOf(preset)
         const defaultHome = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
         for (const home of isFullRun ? homeNames : new Set([defaultHome, 'front'])) {
           await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
@@ -97,7 +102,7 @@ describe.skipIf(!hasBrowser)('theme', () => {
             expect(await page.evaluate('window.shifted'), name).toBe(0)
             // A linked comment is marked, like one that has just been posted.
             await page.evaluate("location.hash = document.querySelector('.comment')?.id ?? ''")
-            await auditPage(page, name)
+            await auditPage(page, name, turn++)
           }
         }
         const contact = { name: 'Contact', url: '/pages/contact' }

@@ -3,74 +3,71 @@
  * outage.
  */
 
-import { join } from 'node:path'
-import type { Browser } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { createToken, freeBasePort, freshFolder, run, until, type Run } from '../support/program.ts'
+import { OperationError } from '../../src/common/errors.ts'
+import { until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
-import {
-  auditPage,
-  openPlainForm,
-  openEditor,
-  publish,
-  fetchPost,
-  save,
-  startAuthorSession,
-  replaceInBody,
-} from './authors.ts'
-import type { Author, ApiPost } from './authors.ts'
+import { auditPage, save, replaceInBody } from './authors.ts'
+import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { readBody } from './editor-body.ts'
 
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
-describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 }, () => {
-  const folder = freshFolder('two-authors')
-  let browser: Browser
-  let base: number
-  let node: Run
-  let ana: Author
-  let ben: Author
-  let headers: Record<string, string>
+interface Author {
+  readonly name: string
+  readonly server: BlogFixture
+}
 
-  async function startNode(): Promise<void> {
-    node = run(['riak', 'start', '--riak-open', '--base-port', String(base)], {
-      RINGPOST_DATA: join(folder.path, 'node'),
-    })
-    await until('the node is up', 60_000, () => node.stdout().includes(`127.0.0.1:${base + 17}`))
-  }
+describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let ann: Author
+  let ben: Author
 
   beforeAll(async () => {
-    base = await freeBasePort()
-    ;[browser] = await Promise.all([openBrowser(), startNode()])
-    const at = { folder: folder.path, riak: `127.0.0.1:${base + 17}` }
-    ana = await startAuthorSession(browser, 'ana', at)
-    ben = await startAuthorSession(browser, 'ben', at)
-
-    const token = await createToken(ana.server.env)
-    headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
+    const [opened, first] = await Promise.all([openBrowser(), startBlogFixture()])
+    browser = opened
+    ann = { name: 'ann', server: first }
+    ben = { name: 'ben', server: await startBlogFixture({ beside: first }) }
   })
   afterAll(async () => {
     await browser.close()
-    for (const { server } of [ana, ben]) await server.kill('SIGTERM')
-    await node.kill('SIGINT')
-    folder.remove()
+    for (const { server } of [ann, ben]) await server.stop()
   })
 
-  const publishPost = (title: string): Promise<string> => publish(ana, title, body, headers)
-  const readPost = (author: Author, id: string): Promise<ApiPost> => fetchPost(author, id, headers)
+  const publishPost = async (title: string): Promise<string> =>
+    (await ann.server.post({ title, body, status: 'published' }, 'cho')).id
+  const readPost = ({ server }: Author, id: string) => server.readPost(id)
+
+  async function openEditor({ name, server }: Author, id: string): Promise<Page> {
+    const page = await server.openTab(browser, name)
+    await page.goto(`${server.url}/admin/posts/${id}`)
+    return page
+  }
+
+  /** Opens the editor without its script, so that a save is independent of other authors' edits. */
+  async function openPlainForm({ name, server }: Author, id: string): Promise<Page> {
+    const page = await server.openTab(browser, name)
+    await page.route('**/assets/editor.*', (route) => route.abort())
+    await page.goto(`${server.url}/admin/posts/${id}`)
+    return page
+  }
+
+  function setRiakDown(isDown: boolean): void {
+    const fail = (): never => {
+      throw new OperationError('BLOG_UNAVAILABLE', 'no node can be reached')
+    }
+    for (const { server } of [ann, ben])
+      server.riak.beforeGet = server.riak.beforePut = isDown ? fail : undefined
+  }
 
   /** Returns the concatenated bodies of all revisions. */
   async function readAllRevisions({ server }: Author, id: string): Promise<string> {
-    const at = `${server.url}/api/posts/${id}/revisions`
-    const listed = (await (await fetch(`${at}?limit=100`, { headers })).json()) as {
-      revisions: { id: string }[]
-    }
-    const texts = listed.revisions.map(async (revision) => {
-      const response = await fetch(`${at}/${revision.id}`, { headers })
-      return ((await response.json()) as ApiPost).body
-    })
+    const { posts } = server.blog
+    const { revisions } = (await posts.revisions(id, { limit: 100 }))!
+    const texts = revisions.map(async (revision) => (await posts.revision(id, revision.id))?.body)
     return (await Promise.all(texts)).join('\n')
   }
 
@@ -79,31 +76,31 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     'edits to different lines are merged, with a notice that names the other author',
     async () => {
       const id = await publishPost('Apart')
-      const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
-      await replaceInBody(anaPage, 'The sky is blue.', 'The sky is red.')
+      const [annPage, benPage] = await Promise.all([openPlainForm(ann, id), openPlainForm(ben, id)])
+      await replaceInBody(annPage, 'The sky is blue.', 'The sky is red.')
       await replaceInBody(benPage, 'Snow is white.', 'Snow is grey.')
-      await save(anaPage)
+      await save(annPage)
       await save(benPage)
-      await benPage.locator('#said', { hasText: 'ana' }).waitFor()
+      await benPage.locator('#said', { hasText: 'Ann' }).waitFor()
       await auditPage(benPage, 'two-authors-apart')
       const both = 'The sky is red.\n\nGrass is green.\n\nSnow is grey.\n'
       expect(await benPage.locator('#body').inputValue()).toBe(both)
-      for (const author of [ana, ben]) expect((await readPost(author, id)).body).toBe(both)
+      for (const author of [ann, ben]) expect((await readPost(author, id)).body).toBe(both)
     },
   )
 
   test('conflicting edits are resolved on the Conflicts page, and readers never see conflict markers', async () => {
     const id = await publishPost('Clash')
-    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
-    await replaceInBody(anaPage, 'Grass is green.', 'Grass is mostly yellow here.')
+    const [annPage, benPage] = await Promise.all([openPlainForm(ann, id), openPlainForm(ben, id)])
+    await replaceInBody(annPage, 'Grass is green.', 'Grass is mostly yellow here.')
     await replaceInBody(benPage, 'Grass is green.', 'Grass is what cows eat.')
-    await save(anaPage)
+    await save(annPage)
     await save(benPage)
     await benPage.locator('#said', { hasText: 'not published' }).waitFor()
     await auditPage(benPage, 'two-authors-clash')
     const fetchPublicPage = async ({ server }: Author): Promise<string> =>
       (await fetch(`${server.url}/posts/clash`)).text()
-    for (const author of [ana, ben]) {
+    for (const author of [ann, ben]) {
       const shown = await until('readers see the published edit', 60_000, async () => {
         const html = await fetchPublicPage(author)
         return html.includes('Grass is mostly yellow here.') && html
@@ -121,8 +118,9 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await benPage.getByRole('button', { name: 'Keep both' }).focus()
     await Promise.all([benPage.waitForURL(/unpublished/), benPage.keyboard.press('Enter')])
     await auditPage(benPage, 'two-authors-settled')
-    await save(await openPlainForm(ben, id))
-    const { body: settled, conflicts } = await readPost(ana, id)
+    await benPage.goto(`${ben.server.url}/admin/posts/${id}`)
+    await save(benPage)
+    const { body: settled, conflicts } = await readPost(ann, id)
     expect(conflicts).toEqual([])
     expect(settled.match(/Grass[^.]*\./g)?.sort()).toEqual([
       'Grass is mostly yellow here.',
@@ -132,66 +130,68 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
 
   test('an edit concurrent with a deletion survives as a draft with a conflict', async () => {
     const id = await publishPost('Deleted')
-    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
+    const [annPage, benPage] = await Promise.all([openPlainForm(ann, id), openPlainForm(ben, id)])
     await replaceInBody(benPage, 'Snow is white.', 'Snow is melting.')
-    await anaPage.locator('.more summary').click()
-    await anaPage.locator('#do-delete').click()
+    await annPage.locator('.more summary').click()
+    await annPage.locator('#do-delete').click()
     await until(
       'the post is deleted',
       60_000,
-      async () => (await readPost(ana, id)).status === 'deleted',
+      async () => (await readPost(ann, id)).status === 'deleted',
     )
     await save(benPage)
-    expect(await readPost(ana, id)).toMatchObject({ status: 'draft' })
-    const page = await openEditor(ana, id, '/conflicts')
+    expect(await readPost(ann, id)).toMatchObject({ status: 'draft' })
+    const page = await ann.server.openTab(browser, 'ann')
+    await page.goto(`${ann.server.url}/admin/posts/${id}/conflicts`)
     await page
-      .locator('h2', { hasText: 'ana deleted this post while ben was editing it' })
+      .locator('h2', { hasText: 'Ann deleted this post while Ben was editing it' })
       .waitFor()
     await auditPage(page, 'two-authors-deleted')
   })
 
   test('edits made during a Riak outage are saved and merged after recovery', async () => {
     const id = await publishPost('Away')
-    const [anaPage, benPage] = await Promise.all([openEditor(ana, id), openEditor(ben, id)])
-    await node.kill('SIGINT')
-    await replaceInBody(anaPage, 'The sky is blue.', 'The sky is dark.')
+    const [annPage, benPage] = await Promise.all([openEditor(ann, id), openEditor(ben, id)])
+    setRiakDown(true)
+    await replaceInBody(annPage, 'The sky is blue.', 'The sky is dark.')
     await replaceInBody(benPage, 'Snow is white.', 'Snow is falling.')
-    await anaPage.locator('#do-keep').click()
+    await annPage.locator('#do-keep').click()
     await benPage.locator('#do-keep').click()
-    for (const page of [anaPage, benPage])
+    for (const page of [annPage, benPage])
       await page.locator('#trouble', { hasText: /./ }).waitFor()
     await auditPage(benPage, 'two-authors-away')
-    await startNode()
+    setRiakDown(false)
     const merged = 'The sky is dark.\n\nGrass is green.\n\nSnow is falling.\n'
-    for (const page of [anaPage, benPage])
+    for (const page of [annPage, benPage])
       await expect.poll(() => readBody(page), { timeout: 120_000 }).toBe(merged)
     // An update that failed is not repeated.
-    expect((await readPost(ana, id)).body).toBe(
+    expect((await readPost(ann, id)).body).toBe(
       'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n',
     )
-    await save(anaPage)
+    await save(annPage)
     await until('both servers return both edits', 120_000, async () => {
-      const texts = await Promise.all([readPost(ana, id), readPost(ben, id)])
+      const texts = await Promise.all([readPost(ann, id), readPost(ben, id)])
       return texts.every((each) => each.body === merged)
     })
   })
 
   test('the history lists every save, and restoring a revision removes none', async () => {
     const id = await publishPost('History')
-    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
-    await replaceInBody(anaPage, 'The sky is blue.', 'The sky is endless.')
+    const [annPage, benPage] = await Promise.all([openPlainForm(ann, id), openPlainForm(ben, id)])
+    await replaceInBody(annPage, 'The sky is blue.', 'The sky is endless.')
     await replaceInBody(benPage, 'Grass is green.', 'Grass grows.')
-    await save(anaPage)
+    await save(annPage)
     await save(benPage)
     await replaceInBody(benPage, 'Snow is white.', 'Spoilt.')
     await save(benPage)
-    const page = await openEditor(ana, id, '/history')
+    const page = await ann.server.openTab(browser, 'ann')
+    await page.goto(`${ann.server.url}/admin/posts/${id}/history`)
     expect(await page.locator('.history h2').allTextContents()).toEqual([
-      expect.stringContaining('ben'),
+      expect.stringContaining('Ben'),
       'Merge',
-      expect.stringContaining('ben'),
-      expect.stringContaining('ana'),
-      expect.stringContaining('test-write'),
+      expect.stringContaining('Ben'),
+      expect.stringContaining('Ann'),
+      expect.stringContaining('Cho'),
     ])
     await auditPage(page, 'two-authors-history')
     await page.locator('.history li').nth(1).getByText('Restore…').click()

@@ -22,7 +22,7 @@ import {
   until,
   type RunningServer,
 } from '../support/program.ts'
-import { variants } from '../support/rounds.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 import {
   withNewPage,
   axeViolations,
@@ -139,10 +139,10 @@ async function readAndSearch(page: Page, { server }: Walkthrough): Promise<void>
   await page.waitForURL(`${server.url}/posts/${slug}`)
 }
 
-/** Types slowly enough to pass the anti-spam minimum time check. */
+/** Types the end of the text slowly enough to pass the anti-spam minimum time check. */
 async function type(page: Page, text: string): Promise<void> {
-  await page.fill('#body', '')
-  await page.locator('#body').pressSequentially(text, { delay: 4_000 / text.length })
+  await page.fill('#body', text.slice(0, -4))
+  await page.keyboard.type(text.slice(-4), { delay: 1_000 })
 }
 
 async function commentWithScript(page: Page, { server, width }: Walkthrough): Promise<void> {
@@ -172,30 +172,29 @@ function fakeIpAddress(name: string): string {
 
 async function commentWithoutScript(
   browser: Browser,
-  walkthrough: Walkthrough,
-  comment: { readonly author: string; readonly body: string },
+  { server, width }: Walkthrough,
+  comments: readonly { readonly author: string; readonly body: string }[],
 ): Promise<void> {
-  const { server, width } = walkthrough
-  // Give each commenter a different IP address. The rate limit allows five comments, then one every 20 s.
-  const extraHTTPHeaders = { 'x-forwarded-for': fakeIpAddress(comment.author) }
-  await withNewPage(
-    browser,
-    { width, javaScriptEnabled: false, extraHTTPHeaders },
-    async (page) => {
+  await withNewPage(browser, { width, javaScriptEnabled: false }, async (page) => {
+    for (const { author, body } of comments) {
+      // Give each commenter a different IP address. The rate limit allows five comments, then one every 20 s.
+      await page.setExtraHTTPHeaders({ 'x-forwarded-for': fakeIpAddress(author) })
+      await page.context().clearCookies()
       await page.goto(`${server.url}/posts/${slug}`)
-      await page.fill('#author', comment.author)
-      await page.fill('#body', comment.body)
+      await page.fill('#author', author)
+      await page.fill('#body', body)
       await page.click('button[name=preview]')
-      expect(await page.inputValue('#body')).toBe(comment.body)
-      expect(await page.locator('.preview').textContent()).toContain(comment.body)
+      expect(await page.inputValue('#body')).toBe(body)
+      expect(await page.locator('.preview').textContent()).toContain(body)
       await page.locator('.respond button[type=submit]:not([name])').first().click()
       const notice = page.locator('#comment-notice')
       // Spammers get the same notice as everyone else.
       expect(await notice.textContent()).toContain('held for moderation')
-      expect(await notice.textContent()).toContain(comment.body)
+      expect(await notice.textContent()).toContain(body)
+      expect(page.url()).toContain('#comment-notice')
       await saveScreenshot(page, `walk-08-held-${width}`)
-    },
-  )
+    }
+  })
 }
 
 /** Returns the comments section as an anonymous reader sees it. */
@@ -232,7 +231,8 @@ async function moderate(page: Page, browser: Browser, walkthrough: Walkthrough):
   await page.goto(queueUrl(server, 'pending'))
   await auditPage(page, width, '10-queue')
   await decide(page, 'Approve', 'Grace')
-  await auditPage(page, width, '11-approved')
+  // In CI, the bulk approval below shows the same notice.
+  if (isFullRun) await auditPage(page, width, '11-approved')
   expect(await fetchComments(server)).toContain('without any script')
 
   await page.goto(queueUrl(server, 'spam'))
@@ -260,9 +260,11 @@ async function moderateInBulk(
   walkthrough: Walkthrough,
 ): Promise<void> {
   const { server, width } = walkthrough
-  for (const author of ['Barbara', 'Edsger']) {
-    await commentWithoutScript(browser, walkthrough, { author, body: `A remark of ${author}` })
-  }
+  const comments = ['Barbara', 'Edsger'].map((author) => ({
+    author,
+    body: `A remark of ${author}`,
+  }))
+  await commentWithoutScript(browser, walkthrough, comments)
   await page.goto(queueUrl(server, 'pending'))
   for (const name of ['Barbara', 'Edsger']) {
     await page.getByRole('checkbox', { name: `Select comment by ${name}` }).check()
@@ -277,21 +279,23 @@ async function moderateInBulk(
   expect(await fetchComments(server)).not.toContain('A remark of Barbara')
 }
 
-const adminPages = [
-  'posts',
-  'conflicts',
-  'media',
-  'people',
-  'tokens',
-  'cluster',
-  'import',
-  'settings',
-  'account',
-]
+/** In CI, `admin-languages`, `media` and `long-words.test.ts` audit the last four, and the import step `import`. */
+const adminPages = variants(5, [
+  '/conflicts',
+  '/people',
+  '/tokens',
+  '/cluster',
+  '/settings',
+  '/import',
+  '',
+  '/posts',
+  '/media',
+  '/account',
+])
 
 async function auditRemainingPages(page: Page, { server, width }: Walkthrough): Promise<void> {
-  const adminPaths = ['/admin', ...adminPages.map((name) => `/admin/${name}`)]
-  for (const path of [...adminPaths, '/api/docs', `/posts/${slug}`, '/']) {
+  const adminPaths = adminPages.map((path) => `/admin${path}`)
+  for (const path of [...adminPaths, '/api/docs', ...variants(1, [`/posts/${slug}`, '/'])]) {
     await page.goto(server.url + path)
     await auditPage(page, width, `14-signed-in${path.replaceAll('/', '-')}`)
   }
@@ -347,11 +351,10 @@ describe.skipIf(!hasBrowser)('walkthrough of a new blog', () => {
         await readAndSearch(reader, walkthrough)
         await commentWithScript(reader, walkthrough)
       })
-      await commentWithoutScript(browser, walkthrough, {
-        author: 'Grace',
-        body: 'I came without any script',
-      })
-      await commentWithoutScript(browser, walkthrough, { author: spamAuthor, body: 'Cheap pills' })
+      await commentWithoutScript(browser, walkthrough, [
+        { author: 'Grace', body: 'I came without any script' },
+        { author: spamAuthor, body: 'Cheap pills' },
+      ])
       const commentsHtml = await fetchComments(server)
       expect(commentsHtml).toContain('and mended')
       expect(commentsHtml).not.toContain('without any script')

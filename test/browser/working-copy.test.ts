@@ -1,15 +1,11 @@
 /** What Discard, Publish, Ctrl+S and History do to a working copy that several people edit. */
 
-import type { Browser, BrowserContext, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { isFullRun } from '../support/rounds.ts'
 import { auditPage, discardChanges, finishPublishing, restoreSnapshot, save } from './authors.ts'
-import {
-  closeContext,
-  startBlogFixture,
-  waitForSaveStatus,
-  type BlogFixture,
-} from './blog-fixture.ts'
+import { startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { placeCaretAfter, readBody, switchMode } from './editor-body.ts'
 
@@ -28,13 +24,9 @@ async function append(page: Page, addition: string, status = 'Saved'): Promise<v
 describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
   let browser: Browser
   let fixture: BlogFixture
-  const contexts: BrowserContext[] = []
 
   beforeAll(async () => {
     ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
-  })
-  afterEach(async () => {
-    for (const context of contexts.splice(0)) await closeContext(context)
   })
   afterAll(async () => {
     await browser.close()
@@ -45,9 +37,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     fixture.post({ title: 'A story', body: text, status: 'published' }, 'cho')
 
   async function edit(name: string, id: string): Promise<Page> {
-    const context = await fixture.signedInContext(browser, name)
-    contexts.push(context)
-    const page = await context.newPage()
+    const page = await fixture.openTab(browser, name)
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     return page
   }
@@ -61,7 +51,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await ben.goto('about:blank')
     await ann.reload()
     await discardChanges(ann)
-    await ann.close()
+    await ann.goto('about:blank')
     fixture.advanceClock(12 * 60_000)
     await ben.goBack()
     const cho = await edit('cho', id)
@@ -223,7 +213,8 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     expect((await fixture.readPost(id)).body).toBe(text)
   })
 
-  test('is published when its draft is bulk-published', async () => {
+  // In CI, “is listed, previewed, duplicated and bulk-published” in `unit/web/http/admin/editor` covers this.
+  test.runIf(isFullRun)('is published when its draft is bulk-published', async () => {
     const { id } = await fixture.post({ title: 'Outline', body: 'Three points.' })
     const page = await edit('ann', id)
     await page.fill('#title', 'Essay')
