@@ -15,7 +15,7 @@ import {
 } from '../../../src/embedded/node/node.ts'
 import { metaKeys } from '../../../src/embedded/objects/meta-keys.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
-import type { Clock, Disk } from '../../../src/common/ports.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import {
   ResponseDecoder,
   type Command,
@@ -34,13 +34,13 @@ export interface MemoryNodeOptions {
   readonly modules: RegisteredModules
   readonly deleteMode: 'keep' | 'immediate'
   /** The initial disk. By default it contains only the blog's bucket types. */
-  readonly disk?: Promise<Disk> | undefined
+  readonly disk?: Promise<MemoryDisk> | undefined
 }
 
 export interface MemoryNode {
   readonly client: RiakKv
   readonly node: EmbeddedRiakNode
-  readonly disk: Disk
+  readonly disk: MemoryDisk
 }
 
 const ignore = (): void => undefined
@@ -70,9 +70,9 @@ export async function openMemoryNode(options: MemoryNodeOptions): Promise<Memory
 }
 
 /** An immutable disk for each node name, because creating the types takes longer than most tests. */
-const templates = new Map<string, Promise<Disk>>()
+const templates = new Map<string, Promise<MemoryDisk>>()
 
-async function createTypes(name: string): Promise<Disk> {
+async function createTypes(name: string): Promise<MemoryDisk> {
   const disk = new MemoryDisk()
   const ports = { clock: createTimerlessClock(() => 0), random: seededRandom(1), log }
   const node = await openRiakNode({ ...ports, name, ringSize, disk })
@@ -81,10 +81,10 @@ async function createTypes(name: string): Promise<Disk> {
 }
 
 /** Copies everything except the vnode IDs. */
-export async function cloneDisk(disk: Disk): Promise<Disk> {
+export async function cloneDisk(disk: MemoryDisk): Promise<MemoryDisk> {
   const copy = new MemoryDisk()
-  const all = { gte: new Uint8Array(0), lt: Uint8Array.of(255, 255) }
-  for await (const [key, value] of disk.scan(all)) await copy.write([{ kind: 'put', key, value }])
+  // Blocks are copy-on-write, so the disks can share them.
+  copy['blocks'].push(...disk['blocks'])
   for await (const [key] of copy.scan(metaKeys.allVnodes()))
     await copy.write([{ kind: 'del', key }])
   return copy

@@ -1,8 +1,9 @@
 /** The `RiakKv` used by store tests: an in-memory embedded node with fault injection. */
 
+import type { MemoryDisk } from '../../../src/common/adapters/memory-disk.ts'
 import { OperationError, type StoreError } from '../../../src/common/errors.ts'
 import type { Location } from '../../../src/common/cluster/location.ts'
-import type { Clock, Random, Disk } from '../../../src/common/ports.ts'
+import type { Clock, Random } from '../../../src/common/ports.ts'
 import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { type CallKind, noCalls } from '../../../src/riak/riak-kv.ts'
 import { cloneDisk, openMemoryNode, type MemoryNode } from './memory-node.ts'
@@ -26,6 +27,8 @@ export class MemoryRiakKv extends RiakInterceptor {
   readonly #options: MemoryRiakOptions
   readonly #counts = { ...noCalls }
   #node: Promise<MemoryNode> | undefined
+  /** The disk on which the node opens at the first call. */
+  #copy: Promise<MemoryDisk> | undefined
   #health: kv.RiakHealth
   #isStopped = false
 
@@ -45,7 +48,8 @@ export class MemoryRiakKv extends RiakInterceptor {
 
   /** Replaces all data with a copy of another store's. */
   copyFrom(other: MemoryRiakKv): void {
-    this.#node = this.#open(other.#opened().then(({ disk }) => cloneDisk(disk)))
+    this.#node = undefined
+    this.#copy = other.#opened().then(({ disk }) => cloneDisk(disk))
   }
 
   /**
@@ -86,7 +90,7 @@ export class MemoryRiakKv extends RiakInterceptor {
     return (this.#node ??= this.#open())
   }
 
-  #open(disk?: Promise<Disk>): Promise<MemoryNode> {
+  #open(): Promise<MemoryNode> {
     const { clock, random, reaps = false, modules = [] } = this.#options
     const withFaults = [...modules].map(([name, { map, reduce }]) => {
       const maps = Object.entries(map).map(([key, run]) => [key, this.#withFaults(run)] as const)
@@ -98,7 +102,7 @@ export class MemoryRiakKv extends RiakInterceptor {
       modules: new Map(withFaults),
       deleteMode: reaps ? 'immediate' : 'keep',
       name: this.#options.name,
-      disk,
+      disk: this.#copy,
     })
   }
 
