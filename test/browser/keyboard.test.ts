@@ -3,9 +3,9 @@
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { testPassword } from '../support/watched-blog.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
+import { addAccount, testPassword } from '../support/test-app.ts'
 
 const stopsMax = 150
 
@@ -71,7 +71,7 @@ describe.skipIf(!hasBrowser)('keyboard navigation', { timeout: 120_000 }, () => 
 
   beforeAll(async () => {
     ;[browser, sample] = await Promise.all([openBrowser(), serveSample()])
-    sample.blog.addAccount('mona', 'editor')
+    await addAccount(sample.blog, 'mona', 'editor')
   })
   afterAll(async () => {
     await browser.close()

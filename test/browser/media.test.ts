@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { basePath } from '../support/base-path.ts'
 import { hostileFiles, png, svg } from '../support/files.ts'
-import { openTestApp, type TestApp } from '../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../support/test-app.ts'
 import {
   withNewPage,
   axeViolations,
@@ -47,8 +47,8 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
     server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))
     url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`
-    app.blog.addAccount('ann', 'author')
-    cookie = (await app.blog.signIn('ann')).cookie.split('=')[1] ?? ''
+    await addAccount(app.blog, 'ann', 'author')
+    cookie = (await startSession(app.blog, 'ann')).cookie.split('=')[1] ?? ''
   })
   afterAll(async () => {
     await browser.close()

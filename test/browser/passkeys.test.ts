@@ -7,8 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { basePath } from '../support/base-path.ts'
 import { freePort } from '../support/program.ts'
-import { openTestApp } from '../support/test-app.ts'
-import { testPassword } from '../support/watched-blog.ts'
+import { addAccount, openTestApp, testPassword } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
 test.skipIf(!hasBrowser)(
@@ -17,7 +16,7 @@ test.skipIf(!hasBrowser)(
     const port = await freePort()
     const url = `http://localhost:${port}${basePath}`
     const app = openTestApp({ publicUrl: url })
-    app.blog.addAccount('ana', 'author')
+    await addAccount(app.blog, 'ana', 'author')
     const server = serve({ fetch: app.fetch, port, hostname: '127.0.0.1' })
     await once(server, 'listening')
     const browser = await openBrowser()

@@ -16,7 +16,7 @@ import { sharpImageScaler } from '../../src/common/adapters/sharp-images.ts'
 import { fillDemoBlog } from '../support/demo-blogs.ts'
 import { fillScreenshotBlog } from '../support/screenshot-blog.ts'
 import { scriptedCheck } from '../support/spam-checks.ts'
-import { openTestApp, type TestApp } from '../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 import { recordLabAnimation } from './lab-animation.ts'
 import { captureLab, captureSimulationReport } from './lab-screenshots.ts'
@@ -121,10 +121,8 @@ async function captureThemes(browser: Browser, blogs: ReadonlyMap<string, TestAp
 
 /** Selects the home page of a new blog, with its signup form. */
 async function useFrontPage({ blog }: TestApp): Promise<void> {
-  blog.site_settings = {
-    ...blog.site_settings,
-    look: { ...blog.site_settings.look, home: 'front' },
-  }
+  const { look } = await blog.settings()
+  await blog.changeSettings({ look: { ...look, home: 'front' } }, 'vilem')
   await blog.newsletter.setEnabled(true, 'vilem')
 }
 
@@ -147,8 +145,8 @@ const app = openTestApp({
 })
 await fillScreenshotBlog(app.blog, app.clock)
 await useFrontPage(app)
-app.blog.addAccount('vilem', 'editor')
-const { cookie } = await app.blog.signIn('vilem')
+await addAccount(app.blog, 'vilem', 'editor')
+const { cookie } = await startSession(app.blog, 'vilem')
 const { url, close } = await serveApp(app)
 try {
   const only = process.argv[2]

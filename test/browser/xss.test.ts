@@ -58,7 +58,7 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
   /** @param before - is called with the index of each path before it is loaded. */
   async function visitAll(
     paths: readonly string[],
-    before: (index: number) => void = () => undefined,
+    before?: (index: number) => Promise<void>,
   ): Promise<void> {
     await withNewPage(browser, { width: 1280, bypassCSP: true }, async (page) => {
       const foreign: string[] = []
@@ -71,7 +71,7 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
       const tools = await page.context().newCDPSession(page)
       await tools.send('Network.setCacheDisabled', { cacheDisabled: true })
       for (const [index, path] of paths.entries()) {
-        before(index)
+        await before?.(index)
         await page.goto(base + path)
         expect(await page.evaluate(fireEventsScript), path).toBe(0)
         expect(await page.evaluate(injectedElementsScript), path).toEqual([])

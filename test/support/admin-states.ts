@@ -10,8 +10,7 @@ import { OperationError } from '../../src/common/errors.ts'
 import { limits } from '../../src/common/limits.ts'
 import type { PostInput, PostView, SettingsChange } from '../../src/store/blog/blog.ts'
 import { sentForm } from './sent-form.ts'
-import { openTestApp, type TestApp } from './test-app.ts'
-import { testPassword } from './watched-blog.ts'
+import { addAccount, openTestApp, startSession, testPassword, type TestApp } from './test-app.ts'
 
 const unavailable = new OperationError('BLOG_UNAVAILABLE', 'ω')
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
@@ -73,12 +72,12 @@ async function openFixture(pages: Fixture['pages'], languages: Headers): Promise
     ['ed', 'editor'],
     ['bob', 'author'],
   ] as const) {
-    app.blog.addAccount(name, role)
+    await addAccount(app.blog, name, role)
   }
   const as = async (name: string): Promise<Record<string, string>> => ({
     ...languages,
     ...sameOrigin,
-    ...(await app.blog.signIn(name)),
+    ...(await startSession(app.blog, name)),
   })
   return { app, pages, languages, as }
 }

@@ -155,7 +155,7 @@ export async function fillDemoBlog({ blog, clock }: TestApp, name: string): Prom
   const demo = demoBlogs[name]
   if (demo === undefined) return fillScreenshotBlog(blog, clock)
   const { title, tagline, about, look } = demo
-  blog.site_settings = { ...blog.site_settings, title, tagline, about, look, stuff: [] }
+  await blog.changeSettings({ title, tagline, about, look, stuff: [] }, 'vilem')
   for (const [at, [heading, tag, body]] of demo.posts.entries()) {
     const bytes = await drawHills(demo.colours, at)
     const about = { bytes, name: 'hills.jpg', contentType: 'image/jpeg', by: 'vilem' }

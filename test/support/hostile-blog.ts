@@ -1,15 +1,16 @@
 /** A blog with an XSS payload in every displayed field. */
 
+import { sites, type SiteValue } from '../../buckets/sites/bucket.ts'
 import { limits } from '../../src/common/limits.ts'
 import { oneLine } from '../../src/common/encoding/text.ts'
 import { payloads } from './payloads.ts'
-import { openTestApp, type TestApp } from './test-app.ts'
-import type { WatchedBlog } from './watched-blog.ts'
+import { restoreComment } from './restore-comment.ts'
+import { openTestApp, type TestApp, type TestBlog } from './test-app.ts'
 
 /** The slug of the post that contains the nth payload. */
 export const hostileSlug = (n: number): string => `hostile-${n}`
 
-const buildSettings = (payload: string): WatchedBlog['site_settings'] => ({
+const buildSettings = (payload: string) => ({
   title: payload,
   tagline: payload,
   about: payload,
@@ -21,11 +22,6 @@ const buildSettings = (payload: string): WatchedBlog['site_settings'] => ({
   timeZone: payload,
   spamSince: 2004,
   spamBefore: 1,
-  comments: 'open',
-  commentDays: null,
-  commentOrigins: [],
-  webmentions: 'off',
-  views: 'on',
   look: {
     preset: payload,
     accent: payload,
@@ -38,31 +34,42 @@ const buildSettings = (payload: string): WatchedBlog['site_settings'] => ({
     menu: [{ url: payload }],
     css: payload,
   },
-  kinds: [
-    {
-      name: 'hostile',
-      schema: {
-        type: 'object',
-        title: payload,
-        'x-schema-org': payload,
-        properties: {
-          line: { type: 'string', title: payload },
-          lines: { type: 'array', title: payload },
-          address: { type: 'string', title: payload, format: 'uri' },
-        },
-      },
-    },
-  ],
 })
 
-/** Puts the nth payload in every site setting. */
-export function setHostileSettings(blog: WatchedBlog, n: number): void {
-  blog.site_settings = buildSettings(payloads[n] ?? '')
-  blog.change({ kind: 'settings' })
+const buildContentType = (payload: string) => ({
+  type: 'object',
+  title: payload,
+  'x-schema-org': payload,
+  properties: {
+    line: { type: 'string', title: payload },
+    lines: { type: 'array', title: payload },
+    address: { type: 'string', title: payload, format: 'uri' },
+  },
+})
+
+/** Puts the nth payload in every site setting. It writes to Riak, because validation rejects such values. */
+export async function setHostileSettings(blog: TestBlog, n: number): Promise<void> {
+  const payload = payloads[n] ?? ''
+  const at = { type: sites.type, bucket: blog.site, key: 'settings' }
+  const { context, siblings } = (await blog.riak.get(at))!
+  const { title } = JSON.parse(Buffer.from(siblings[0]!.value).toString()) as SiteValue
+  const write = (value: unknown) => ({ value, clock: title!.clock + 1, by: 'a test' })
+  const settings = Object.entries(buildSettings(payload))
+  const site = {
+    schema: 1,
+    ...Object.fromEntries(settings.map(([name, value]) => [name, write(value)])),
+    kinds: [{ name: 'hostile', schema: write(buildContentType(payload)) }],
+  }
+  const value = Buffer.from(JSON.stringify(site))
+  await blog.riak.put(at, { value, contentType: 'application/json' }, { context })
+  // The read also invalidates the cached pages.
+  const { about, look, kinds } = await blog.settings()
+  if ([about, look.css, kinds[0]?.schema.title].some((text) => text !== payload))
+    throw new Error(`payload ${n} was not stored`)
 }
 
 /** Puts the nth payload in every field of a post, its comments and its tag. @returns the post's id. */
-export async function addHostilePost(blog: WatchedBlog, n: number): Promise<string> {
+export async function addHostilePost(blog: TestBlog, n: number): Promise<string> {
   const payload = payloads[n] ?? ''
   const { post } = await blog.posts.create(
     {
@@ -82,16 +89,14 @@ export async function addHostilePost(blog: WatchedBlog, n: number): Promise<stri
   )
   let parent: string | null = null
   for (const body of [payload, `${payload} again`]) {
-    const input = { author: 'A', body, parent }
-    const added = await blog.comments.add(post.id, input, { verdict: 'approved' })
-    parent = added?.comment.id ?? ''
-    blog.stored.set(parent, { author: payload, email: payload, url: payload })
+    const text = { author: payload, email: payload, url: payload, body }
+    parent = await restoreComment(blog, { postId: post.id, parent }, text)
   }
   return post.id
 }
 
 /** Creates one post per payload. @returns their ids, in payload order. */
-export async function fillHostileBlog(blog: WatchedBlog): Promise<readonly string[]> {
+export async function fillHostileBlog(blog: TestBlog): Promise<readonly string[]> {
   const ids: string[] = []
   for (const n of payloads.keys()) ids.push(await addHostilePost(blog, n))
   // Imported slugs may contain characters that generated slugs never do.

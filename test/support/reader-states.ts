@@ -10,9 +10,11 @@ import { OperationError } from '../../src/common/errors.ts'
 import { limits } from '../../src/common/limits.ts'
 import { SearchUnavailableError } from '../../src/search/search-thread.ts'
 import type { Search, SearchResponse } from '../../src/search/search.ts'
-import type { PostInput, PostView, SiteSettings } from '../../src/store/blog/blog.ts'
-import { scriptedCheck } from './spam-checks.ts'
-import { openTestApp, type TestApp } from './test-app.ts'
+import type { PostInput, PostView, SettingsChange } from '../../src/store/blog/blog.ts'
+import { overrideLimits } from './limits.ts'
+import { restoreComment } from './restore-comment.ts'
+import { countSpam, scriptedCheck } from './spam-checks.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from './test-app.ts'
 
 const secret = 'a secret of tests'
 const unavailable = new OperationError('BLOG_UNAVAILABLE', 'ω')
@@ -24,7 +26,7 @@ const labelledMarkdown =
   '> [!NOTE]\n> α\n\n> [!TIP]\n> β\n\n> [!IMPORTANT]\n> γ\n\n> [!WARNING]\n> δ\n\n> [!CAUTION]\n> ε\n\n' +
   '- [x] ζ\n- [ ] η\n'
 
-const settings: Partial<SiteSettings> = {
+const settings: SettingsChange = {
   title: 'Ιστολόγιο',
   tagline: 'Σημειώσεις',
   about: `Γράφω.\n\n${labelledMarkdown}`,
@@ -60,7 +62,8 @@ interface Fixture {
 
 /** @returns each response body, keyed by a description of its state. */
 export async function renderPublicStates(language: string): Promise<ReadonlyMap<string, string>> {
-  const fixture = openFixture(language)
+  overrideLimits({ pageComments: 20 })
+  const fixture = await openFixture(language)
   await fill(fixture)
   await readPages(fixture)
   await readSearch(fixture)
@@ -70,7 +73,7 @@ export async function renderPublicStates(language: string): Promise<ReadonlyMap<
   return fixture.pages
 }
 
-function openFixture(language: string): Fixture {
+async function openFixture(language: string): Promise<Fixture> {
   const fixture: { found: Fixture['found'] } = { found: {} }
   const response: SearchResponse = {
     results: [],
@@ -92,9 +95,9 @@ function openFixture(language: string): Fixture {
     search: () => search,
     spam: { check: scriptedCheck(), mode: 'act' },
   })
-  app.blog.site_settings = { ...app.blog.site_settings, ...settings, language }
-  app.blog.spam_report = { killed: 7 }
-  app.blog.addAccount('ann', 'editor')
+  await app.blog.changeSettings({ ...settings, language }, 'ann')
+  await countSpam(app.blog.riak, 7)
+  await addAccount(app.blog, 'ann', 'editor')
   return Object.assign(fixture, { app, posts: new Map(), pages: new Map() })
 }
 
@@ -163,7 +166,8 @@ async function addComments({ app, posts }: Pick<Fixture, 'app' | 'posts'>): Prom
   let parent: string | null = null
   for (let depth = 0; depth < 8; depth++) parent = await addComment('two', parent)
   await addComment('two', null, { account: 'ann' })
-  app.blog.stored.set(await addComment('two', null), { author: '' })
+  const nameless = { author: '', email: '', url: '', body: 'Λόγια' }
+  await restoreComment(app.blog, { postId: posts.get('two')!.id, parent: null }, nameless)
   const hidden = await addComment('one', null)
   await addComment('one', hidden)
   await comments.moderate(hidden, 'deleted', 'ann')
@@ -238,6 +242,7 @@ async function readSearch(fixture: Fixture): Promise<void> {
 }
 
 async function writeComments({ app, pages }: Fixture): Promise<void> {
+  const { faults } = app.blog.riak
   const path = '/posts/two/comments'
   const ticket = /name="ticket" value="([^"]*)"/.exec(pages.get('/posts/two') ?? '')?.[1] ?? ''
   const send = async (
@@ -258,10 +263,10 @@ async function writeComments({ app, pages }: Fixture): Promise<void> {
   await send('foreign', {}, crossSite)
   await send('too large', { body: 'ω'.repeat(limits.formBytesMax) })
   for (const failure of [unavailable, new OperationError('BLOG_TOO_LARGE', 'ω')]) {
-    app.blog.failing.set('comments.add', failure)
+    faults.fail({ call: 'put', type: 'comments' }, failure)
     await send(`not stored: ${failure.code}`, {})
+    faults.clear()
   }
-  app.blog.failing.clear()
   const sent = await send('held', {})
   const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
   const id = /ringpost_own=([0-9A-Z]{26})/.exec(cookie)?.[1] ?? ''
@@ -269,7 +274,7 @@ async function writeComments({ app, pages }: Fixture): Promise<void> {
     pages.set(`comment: ${name}`, await (await app.get(at, headers)).text())
   }
   await visit('held, seen', '/posts/two?comment=held')
-  await visit('signed in', '/posts/two', await app.blog.signIn('ann'))
+  await visit('signed in', '/posts/two', await startSession(app.blog, 'ann'))
   const edit = `${path}/${id}/edit`
   await visit('edit', edit)
   await visit('edit of another', edit, {})
@@ -278,14 +283,14 @@ async function writeComments({ app, pages }: Fixture): Promise<void> {
   }
   await save('empty', { body: '' })
   await save('preview', { body: 'Νέο', preview: '1' })
-  app.blog.failing.set('comments.edit', unavailable)
+  faults.fail({ call: 'put', type: 'comments' }, unavailable)
   await save('not stored', { body: 'Νέο' })
-  app.blog.failing.clear()
+  faults.clear()
   await app.blog.comments.moderate(id, 'approved', 'ann')
   await visit('shown', `/posts/two?comment=shown`)
-  app.blog.failing.set('comments.ofPost', unavailable)
+  faults.fail({ type: 'threads' }, unavailable)
   await visit('thread away', `/posts/two?comment=shown&x=1`)
-  app.blog.failing.clear()
+  faults.clear()
   await save('deleted', { delete: '1' })
   await visit('deleted, seen', '/posts/two?comment=deleted')
   await save('gone', { body: 'Νέο' })
@@ -302,22 +307,22 @@ async function writeComments({ app, pages }: Fixture): Promise<void> {
 
 async function readErrors(fixture: Fixture): Promise<void> {
   const { app, pages } = fixture
-  const look = { home: 'excerpts' }
-  app.blog.site_settings = { ...app.blog.site_settings, look, spamSince: null }
-  app.blog.change({ kind: 'settings' })
+  const { riak } = app.blog
+  await app.blog.changeSettings({ look: { home: 'excerpts' }, spamSince: null }, 'ann')
   pages.set('excerpts', await (await app.get('/?page=4')).text())
   pages.set('400', await (await app.get('/posts/two?comments=1')).text())
   pages.set('405', await (await app.send('DELETE', '/archive', undefined, { token: '' })).text())
   pages.set('404 of a form', await (await app.form('/nowhere', {})).text())
-  app.blog.failure = unavailable
+  riak.faults.fail({}, unavailable)
   app.clock.advance(pageStaleMs)
   pages.set('a copy', await (await app.get('/')).text())
   pages.set('503', await (await app.get('/archive/2014')).text())
-  app.blog.failure = new OperationError('BLOG_REFUSED_BY_RIAK', 'ω')
+  riak.faults.clear()
+  riak.faults.fail({}, new OperationError('BLOG_REFUSED_BY_RIAK', 'ω'))
   pages.set('502', await (await app.get('/archive/2012')).text())
-  app.blog.failure = new Error('ω')
+  riak.faults.clear()
+  riak.hooks.get = () => Promise.reject(new Error('ω'))
   pages.set('500', await (await app.get('/archive/2013')).text())
-  app.blog.failure = undefined
 }
 
 /** Reads the pages of an empty blog, before and after its set-up. */
@@ -329,19 +334,15 @@ async function readEmpty({ pages }: Fixture, language: string): Promise<void> {
       use: () => Promise.resolve('used' as const),
     }
     const app = openTestApp({ setup })
-    app.blog.site_settings = {
-      ...app.blog.site_settings,
-      ...settings,
-      about: '',
-      colophon: '',
-      language,
-      spamSince: isOpen ? null : 2009,
-    }
-    app.blog.spam_report = { killed: 0 }
+    const spamSince = isOpen ? null : 2009
+    await app.blog.changeSettings(
+      { ...settings, about: '', colophon: '', language, spamSince },
+      'ann',
+    )
     for (const path of ['/', '/archive', '/tags', '/about']) {
       pages.set(`empty: ${path} ${isOpen}`, await (await app.get(path)).text())
     }
-    app.blog.failure = unavailable
+    app.blog.riak.faults.fail({}, unavailable)
     app.clock.advance(3_600_000)
     pages.set(
       `front page away ${isOpen}`,

@@ -2,7 +2,7 @@
 
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { fakeClock } from './fake-clock.ts'
-import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
+import { copyBlog, openTestBlog, type TestBlog } from './test-app.ts'
 
 const showcase = `Everything a programmer's text may hold, in one place. It names \`$BIGCMS\`, links to
 [Riak](https://riak.com/), has a footnote[^why], and a bare address: https://example.org/a?b=c&d=e.
@@ -68,7 +68,7 @@ An MDX component: its **content** stays.
 `
 
 async function addPost(
-  blog: WatchedBlog,
+  blog: TestBlog,
   post: {
     readonly title: string
     readonly slug: string
@@ -98,24 +98,28 @@ function manyChanges(): string {
 
 type Ids = ReadonlyMap<string, string>
 /** Built once per process and copied into other blogs. */
-let sample: Promise<{ readonly blog: WatchedBlog; readonly ids: Ids }> | undefined
+let sample: Promise<{ readonly blog: TestBlog; readonly ids: Ids }> | undefined
 
-async function writeSample(): Promise<{ readonly blog: WatchedBlog; readonly ids: Ids }> {
-  const blog = openWatchedBlog(fakeClock())
+async function writeSample(): Promise<{ readonly blog: TestBlog; readonly ids: Ids }> {
+  const blog = openTestBlog(fakeClock())
   const ids = await write(blog, () => undefined)
   await blog.settle()
   return { blog, ids }
 }
 
-/** @returns ids by slug. */
-export async function fillSampleBlog(blog: WatchedBlog, beforeComment?: () => void): Promise<Ids> {
-  if (beforeComment !== undefined) return write(blog, beforeComment)
-  sample ??= writeSample()
-  const { blog: written, ids } = await sample
-  return blog.beginWith(written) ? ids : write(blog, () => undefined)
+/**
+ * Replaces the data of an unused blog with a copy of the sample. Otherwise, or with `beforeComment`, it writes the sample.
+ * @returns ids by slug.
+ */
+export async function fillSampleBlog(blog: TestBlog, beforeComment?: () => void): Promise<Ids> {
+  const isUsed = Object.values(blog.riak.counts()).some((count) => count > 0)
+  if (isUsed || beforeComment !== undefined) return write(blog, beforeComment ?? (() => undefined))
+  const { blog: written, ids } = await (sample ??= writeSample())
+  copyBlog(written, blog)
+  return ids
 }
 
-async function write(blog: WatchedBlog, beforeComment: () => void): Promise<Ids> {
+async function write(blog: TestBlog, beforeComment: () => void): Promise<Ids> {
   const ids = new Map<string, string>()
   const add = async (post: Parameters<typeof addPost>[1]): Promise<void> => {
     ids.set(post.slug, await addPost(blog, post))
@@ -164,7 +168,7 @@ async function write(blog: WatchedBlog, beforeComment: () => void): Promise<Ids>
 }
 
 async function addComments(
-  blog: WatchedBlog,
+  blog: TestBlog,
   postId: string,
   beforeComment: () => void,
 ): Promise<void> {

@@ -4,7 +4,8 @@ import sharp from 'sharp'
 
 import { mediaPath } from '../../buckets/media/urls.ts'
 import type { CommentStatus } from '../../src/store/blog/blog.ts'
-import type { WatchedBlog } from './watched-blog.ts'
+import { countSpam } from './spam-checks.ts'
+import type { TestBlog } from './test-app.ts'
 import type { FakeClock } from './fake-clock.ts'
 
 const hourMs = 3_600_000
@@ -134,9 +135,8 @@ function drawSiblings(): Promise<Buffer> {
 }
 
 /** Advances the clock between comments to give them realistic times. */
-export async function fillScreenshotBlog(blog: WatchedBlog, clock: FakeClock): Promise<void> {
-  blog.site_settings = {
-    ...blog.site_settings,
+export async function fillScreenshotBlog(blog: TestBlog, clock: FakeClock): Promise<void> {
+  const settings = {
     title: 'Ring of Keys',
     tagline: 'notes on things that keep going',
     about:
@@ -150,7 +150,8 @@ export async function fillScreenshotBlog(blog: WatchedBlog, clock: FakeClock): P
     spamSince: 2004,
     spamBefore: 211_000,
   }
-  blog.spam_report = { killed: 387 }
+  await blog.changeSettings(settings, 'vilem')
+  await countSpam(blog.riak, 386)
   const drawing = { name: 'siblings.png', contentType: 'image/png', by: 'vilem' }
   const { file } = await blog.media.put({ ...drawing, bytes: await drawSiblings() })
   const ids: string[] = []

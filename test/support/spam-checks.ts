@@ -1,6 +1,9 @@
-/** A mock spam check that records its calls, and a sample check record. */
+/** A mock spam check that records its calls, a sample check record, and the spam counter. */
 
+import { counterType } from '../../buckets/bucket-types.ts'
 import type { CheckRecord } from '../../buckets/comments/schema.ts'
+import type { RiakKv } from '../../src/riak/riak-kv.ts'
+import { spamCounterKey } from '../../src/store/comments/spam-counter.ts'
 import type {
   CheckState,
   SpamReportResult,
@@ -52,4 +55,9 @@ export function scriptedCheck(): ScriptedCheck {
     stop: () => undefined,
   }
   return scripted
+}
+
+/** Adds to the default site's count of spam comments. */
+export async function countSpam(riak: RiakKv, amount: number): Promise<void> {
+  await riak.updateCounter({ type: counterType.type, bucket: 'blog', key: spamCounterKey }, amount)
 }

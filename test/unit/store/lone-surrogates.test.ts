@@ -6,7 +6,7 @@ import { createStore } from '../../../src/library/create-store.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
 import { createPost } from '../../support/save-post.ts'
-import { openTestApp } from '../../support/test-app.ts'
+import { adminToken, openTestApp } from '../../support/test-app.ts'
 
 const half = 'a\ud83d'
 const replaced = 'a\ufffd'
@@ -55,10 +55,14 @@ test('the API accepts lone surrogates in custom fields', async () => {
 
 test('a choice with a lone surrogate matches the same choice in its content type', async () => {
   const app = openTestApp()
-  app.blog.addToken('A', 'admin')
   const properties = { note: { type: 'string', enum: [half] } }
   const kinds = [{ name: 'recipe', schema: { type: 'object', title: 'Recipe', properties } }]
-  const settings = await app.send('PATCH', '/api/settings', { about: half, kinds }, { token: 'A' })
+  const settings = await app.send(
+    'PATCH',
+    '/api/settings',
+    { about: half, kinds },
+    { token: adminToken },
+  )
   expect(await settings.json()).toMatchObject({ about: replaced })
   const created = await app.send('POST', '/api/posts', { ...input, data: { note: half } })
   expect(await created.json()).toMatchObject({ data: { note: replaced } })

@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type PageServer, startPageServer } from '../../../../src/assembly/server/http-server.ts'
 import { type BlogApp, createApp } from '../../../../src/web/http/app.tsx'
-import { openWatchedBlog } from '../../../support/watched-blog.ts'
+import { openTestBlog } from '../../../support/test-app.ts'
 import { until } from '../../../support/program.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
@@ -21,7 +21,7 @@ describe('page responses over HTTP', () => {
   let clock: FakeClock
   beforeEach(async () => {
     clock = fakeClock()
-    const blog = openWatchedBlog(clock)
+    const blog = openTestBlog(clock)
     await fillSampleBlog(blog)
     const log = { write: () => undefined }
     const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'of a test' }

@@ -12,7 +12,7 @@ import type {
 } from '../../../../src/assembly/server/http-server.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import { adminRoutes } from '../../../../src/web/http/admin/routes.ts'
-import { openTestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession } from '../../../support/test-app.ts'
 import { parseRawResponses, openRaw, type Peer } from '../../../support/raw-http.ts'
 import { until } from '../../../support/program.ts'
 
@@ -49,8 +49,8 @@ async function start(
 /** Serves the real app. The returned `headers` are those of an administrator. */
 async function startApp(bounds: Partial<PageServerBounds>) {
   const app = openTestApp({ imports: { last: () => undefined, begin: () => Promise.resolve() } })
-  app.blog.addAccount('ann', 'admin')
-  const { cookie } = await app.blog.signIn('ann')
+  await addAccount(app.blog, 'ann', 'admin')
+  const { cookie } = await startSession(app.blog, 'ann')
   const received: IncomingMessage[] = []
   /** By URL, the socket's idle timeout when the app responded. */
   const idleTimeouts = new Map<string | undefined, number | undefined>()

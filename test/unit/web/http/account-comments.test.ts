@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 
 import { findHtmlErrors } from '../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../../../support/test-app.ts'
 
 const path = '/posts/bread'
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
@@ -10,8 +10,8 @@ let app: TestApp
 let mira: { readonly cookie: string }
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('mira', 'author')
-  mira = await app.blog.signIn('mira')
+  await addAccount(app.blog, 'mira', 'author')
+  mira = await startSession(app.blog, 'mira')
   await app.blog.posts.create(
     { title: 'Bread', slug: 'bread', status: 'published' },
     { by: 'mira' },

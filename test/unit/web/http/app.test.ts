@@ -1,10 +1,11 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
 import { pageStaleMs } from '../../../../src/web/http/cache/page-cache.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
 import { limits } from '../../../../src/common/limits.ts'
+import { blogOn } from '../../../support/open-blog.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { openTestApp, writeToken, type TestApp } from '../../../support/test-app.ts'
 import type { PostPageJson } from '../../../../src/web/http/api/post-schemas.ts'
 import { metricsHeaders } from '../../../support/metrics-token.ts'
 
@@ -18,7 +19,7 @@ async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Prom
 
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 const storeReads = (app: TestApp): number =>
-  [...app.blog.calls.values()].reduce((sum, each) => sum + each, 0)
+  Object.values(app.blog.riak.counts()).reduce((sum, each) => sum + each, 0)
 
 describe('page caching', () => {
   test('responds with 304 to a matching ETag without reading the store', async () => {
@@ -159,7 +160,7 @@ describe('page invalidation', () => {
 
 describe('cache bypass', () => {
   test.each([
-    ['a token', { authorization: 'Bearer W' }],
+    ['a token', { authorization: `Bearer ${writeToken}` }],
     ['a Ringpost cookie', { cookie: 'a=b; ringpost_session=x' }],
   ])('a request with %s gets a private, uncached page', async (_who, headers) => {
     const app = await openSample()
@@ -183,7 +184,7 @@ describe('store failures', () => {
   test('serves cached pages with a notice, and 503 with Retry-After for the rest', async () => {
     const app = await openSample()
     await app.get('/')
-    app.blog.failure = outage
+    app.blog.riak.faults.fail({}, outage)
     app.clock.advance(pageStaleMs)
     const old = await app.get('/')
     expect(old.status).toBe(200)
@@ -195,13 +196,16 @@ describe('store failures', () => {
     expect([other.status, other.headers.get('retry-after')]).toEqual([503, '5'])
     expect(await other.text()).toMatch(/temporarily unavailable/i)
     expect(other.headers.get('cache-control')).toBe('private, no-store')
-    app.blog.failure = undefined
+    app.blog.riak.faults.clear()
     expect((await app.get('/posts/note-1')).status).toBe(200)
   })
 
   test('responds with 503 instead of 404 while absence cannot be confirmed', async () => {
     const app = await openSample()
-    app.blog.failing.set('posts.bySlug', new OperationError('BLOG_UNSETTLED', 'just returned'))
+    app.blog.riak.faults.fail(
+      { type: 'slugs' },
+      new OperationError('BLOG_UNSETTLED', 'just returned'),
+    )
     expect((await app.get('/posts/whatever')).status).toBe(503)
   })
 
@@ -214,20 +218,20 @@ describe('store failures', () => {
       'public, max-age=1, must-revalidate, stale-if-error=0',
     )
     // Simulate a write on another server, which emits no local event.
-    const emitChange = app.blog.change.bind(app.blog)
-    app.blog.change = () => undefined
-    await app.blog.posts.create(
-      { title: 'L', body: 'x', slug: 'later', status: 'published' },
+    const other = await blogOn(app.blog.riak)
+    const publishedAt = '2020-01-01T00:00:00.000Z'
+    await other.posts.create(
+      { title: 'L', body: 'x', slug: 'later', status: 'published', publishedAt },
       { by: 'x' },
     )
-    app.blog.change = emitChange
+    expect((await app.get('/posts/later')).status).toBe(404)
     app.clock.advance(limits.missingPageFreshMs)
     expect((await app.get('/posts/later')).status).toBe(200)
   })
 
   test('the home page shows the summary of an unreadable post', async () => {
     const app = await openSample()
-    app.blog.failing.set('posts.read', outage)
+    app.blog.riak.faults.fail({ type: 'posts' }, outage)
     const html = await (await app.get('/')).text()
     expect(html).toContain('Soon is a kind of now.')
     expect(html.match(/<article class="entry">/g)).toHaveLength(5)
@@ -238,18 +242,22 @@ describe('store failures', () => {
     const listed = async () => (await (await app.get('/api/posts')).json()) as PostPageJson
     const { posts } = await listed()
     const id = posts[1]?.id ?? ''
-    app.blog.failing.set(`posts.read ${id}`, new OperationError('BLOG_UNSETTLED', 'not found'))
+    app.blog.riak.faults.fail(
+      { type: 'posts', key: id },
+      new OperationError('BLOG_UNSETTLED', 'not found'),
+    )
     const without = await listed()
     expect([without.posts.length, without.unread]).toEqual([posts.length - 1, [id]])
     const feed = (await (await app.get('/feed.json')).json()) as { items: readonly unknown[] }
     expect(feed.items).toHaveLength(posts.length - 1)
-    app.blog.failing.set('posts.read', new OperationError('BLOG_UNSETTLED', 'not found'))
+    app.blog.riak.faults.fail({ type: 'posts' }, new OperationError('BLOG_UNSETTLED', 'not found'))
     expect((await app.get('/feed.atom')).status).toBe(503)
   })
 
   test('logs the details of an internal error but hides them from the page', async () => {
     const app = await openSample()
-    app.blog.failing.set('posts.bySlug', new TypeError('undefined is not a secret'))
+    app.blog.riak.hooks.get = (next, { type }) =>
+      type === 'slugs' ? Promise.reject(new TypeError('undefined is not a secret')) : next()
     const response = await app.get('/posts/short')
     expect(response.status).toBe(500)
     expect(await response.text()).not.toContain('secret')
@@ -261,7 +269,7 @@ describe('operations', () => {
   test('/healthz stays 200 and /readyz becomes 503 during a store outage', async () => {
     const app = openTestApp()
     expect((await app.get('/readyz')).status).toBe(200)
-    app.blog.failure = outage
+    app.blog.riak.faults.fail({}, outage)
     expect((await app.get('/healthz')).status).toBe(200)
     const ready = await app.get('/readyz')
     expect([ready.status, ready.headers.get('retry-after')]).toEqual([503, '5'])
@@ -283,13 +291,14 @@ describe('operations', () => {
     const app = openTestApp()
     const before = await (await app.get('/metrics', metricsHeaders)).text()
     expect(before).not.toMatch(/^ringpost_index_/m)
-    app.blog.kept = {
+    // The scheduler runs on real timers, and waits ten minutes before its first verification.
+    vi.spyOn(app.blog.indexScheduler, 'state').mockReturnValue({
       isRunning: false,
       verifiedAtMs: 1_764_000_000_500,
       tookMs: 1_500,
       differences: 0,
       healed: 0,
-    }
+    })
     const text = await (await app.get('/metrics', metricsHeaders)).text()
     expect(text).toContain('ringpost_index_verified_timestamp_seconds{site="blog"} 1764000000.5')
     expect(text).toContain('ringpost_index_verify_seconds{site="blog"} 1.5')

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { OperationError } from '../../../../src/common/errors.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../../../support/test-app.ts'
 
 const dayMs = 86_400_000
 const path = '/posts/boats'
@@ -112,8 +112,8 @@ test('a PUT without commentsClosed does not reopen comments', async () => {
 })
 
 test('the editor can close and reopen comments', async () => {
-  app.blog.addAccount('ed', 'admin')
-  const headers = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ed')) }
+  await addAccount(app.blog, 'ed', 'admin')
+  const headers = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, 'ed')) }
   for (const choice of ['closed', '']) {
     const html = await (await app.get(`/admin/posts/${id}`, headers)).text()
     const form = sentForm(html, 'id="writing"', { button: ['do', 'keep'] })

@@ -110,17 +110,20 @@ describe('within the comment edit window', () => {
     expect(await stored(id)).toMatchObject({ body: typed.body })
   })
 
-  test.each(['comments.read', 'comments.edit'])(
-    'the form keeps the edited text when %s fails',
-    async (operation) => {
+  test.each(['get', 'put'] as const)(
+    'the form keeps the edited text when the %s of the comment fails',
+    async (call) => {
       const { id, cookie, edit } = await send()
-      app.blog.failing.set(operation, new OperationError('BLOG_UNAVAILABLE', 'no node'))
+      app.blog.riak.faults.fail(
+        { call, type: 'comments' },
+        new OperationError('BLOG_UNAVAILABLE', 'no node'),
+      )
       const answer = await app.form(edit, { body: 'Second' }, { cookie })
       const html = await answer.text()
       expect(answer.status).toBe(503)
       expect(html).toContain('>Second</textarea>')
       expect(html).toContain(`action="${edit}"`)
-      app.blog.failing.clear()
+      app.blog.riak.faults.clear()
       expect((await app.form(edit, { body: 'Second' }, { cookie })).status).toBe(303)
       expect(await stored(id)).toMatchObject({ body: 'Second' })
     },

@@ -149,8 +149,8 @@ describe('the comment form', () => {
 
   test('accepts a comment with a signed ticket while the post is unreadable', async () => {
     const outage = new OperationError('BLOG_UNAVAILABLE', 'no node')
-    app.blog.failing.set('posts.bySlug', outage)
-    app.blog.failing.set('posts.read', outage)
+    app.blog.riak.faults.fail({ type: 'slugs' }, outage)
+    app.blog.riak.faults.fail({ type: 'posts' }, outage)
     expect((await app.form(path, { ticket, ...typed })).status).toBe(303)
     expect(await stored()).toBe(1)
   })
@@ -166,7 +166,7 @@ describe('the comment form', () => {
   )
 
   test('keeps the text and ticket during a store outage', async () => {
-    app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node', 'indefinite')
+    app.blog.riak.faults.fail({}, new OperationError('BLOG_UNAVAILABLE', 'no node', 'indefinite'))
     const sent = await app.form(path, { ticket, ...typed })
     const html = await sent.text()
     expect([sent.status, sent.headers.get('retry-after')]).toEqual([503, '5'])
@@ -193,7 +193,10 @@ describe('the comment form', () => {
         url: 'https://ada.example/?a=1&b="2"',
         parent: '01HZZZZZZZ0000000000000007',
       }
-      app.blog.failing.set('comments.add', new OperationError(code, 'told by a test', 'indefinite'))
+      app.blog.riak.faults.fail(
+        { call: 'put', type: 'comments' },
+        new OperationError(code, 'told by a test', 'indefinite'),
+      )
       const sent = await app.form(path, { ticket, ...all })
       const html = await sent.text()
       expect(sent.status).toBe(status)
@@ -206,7 +209,7 @@ describe('the comment form', () => {
       expect(html).toContain('Your text is still here')
       expect(await findHtmlErrors(html)).toEqual([])
       expect(app.logged.some((line) => line.includes(code))).toBe(status >= 500)
-      app.blog.failing.clear()
+      app.blog.riak.faults.clear()
       expect((await app.form(path, { ticket, ...all })).status).toBe(303)
       expect((await app.form(path, { ticket, ...all })).status).toBe(303)
       expect(await stored()).toBe(1)
@@ -214,7 +217,7 @@ describe('the comment form', () => {
   )
 
   test('does not rate-limit retries during a store outage', async () => {
-    app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node')
+    app.blog.riak.faults.fail({}, new OperationError('BLOG_UNAVAILABLE', 'no node'))
     for (let n = 0; n < 8; n++) {
       expect((await app.form(path, { ticket, ...typed })).status).toBe(503)
       const api = { author: 'Ada', body: 'x' }
@@ -222,12 +225,12 @@ describe('the comment form', () => {
       const response = await app.send('POST', `/api/posts/${postId}/comments`, api, options)
       expect(response.status).toBe(503)
     }
-    app.blog.failure = undefined
+    app.blog.riak.faults.clear()
     expect((await app.form(path, { ticket, ...typed })).status).toBe(303)
   })
 
   test('keeps the text after an internal error or for a missing post', async () => {
-    app.blog.failing.set('comments.add', new TypeError('undefined is not a secret'))
+    app.blog.riak.hooks.put = () => Promise.reject(new TypeError('undefined is not a secret'))
     const fault = await app.form(path, { ticket, ...typed })
     const html = await fault.text()
     expect(fault.status).toBe(500)
@@ -239,7 +242,7 @@ describe('the comment form', () => {
   })
 
   test('shows a preview during a store outage', async () => {
-    app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node')
+    app.blog.riak.faults.fail({}, new OperationError('BLOG_UNAVAILABLE', 'no node'))
     const shown = await app.form(path, { ticket, ...typed, preview: '1' })
     const html = await shown.text()
     expect([shown.status, shown.headers.get('retry-after')]).toEqual([503, '5'])

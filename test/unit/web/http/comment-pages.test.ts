@@ -4,7 +4,6 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { feedComments } from '../../../../src/web/http/routes/post-routes.tsx'
 import { commentDepthMax } from '../../../../src/web/http/comments/comment-list.tsx'
-import { InvalidInputError } from '../../../../src/common/errors.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import { overrideLimits } from '../../../support/limits.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
@@ -108,9 +107,9 @@ describe('comment pagination', () => {
     const path = findNextLink(await page('/posts/short'))
     app.clock.advance(limits.listingLagMs)
     expect((await app.get(path)).headers.get('cache-control')).toContain('public')
-    app.blog.failing.set('comments.ofPost', new Error('the cached page needs no read'))
+    const counts = app.blog.riak.counts()
     expect(await page(`${path}&utm_source=x`)).toContain(ids.at(-1))
-    app.blog.failing.clear()
+    expect(app.blog.riak.counts()).toEqual(counts)
     await app.blog.comments.moderate(ids.at(-1) ?? '', 'deleted', 'x')
     expect(await page(path)).not.toContain(ids.at(-1))
     expect(await page('/posts/short')).toContain('Number 0')
@@ -169,10 +168,6 @@ describe('the permalink of a comment', () => {
   })
 
   test('an invalid parent id is reported above the form', async () => {
-    app.blog.failing.set(
-      'comments.add',
-      new InvalidInputError([{ field: 'parent', message: 'must be a comment id' }]),
-    )
     const typed = { author: 'Ada', body: 'Two hours of work', parent: 'nonsense' }
     const rejected = await app.form('/posts/short/comments', typed)
     expect(rejected.status).toBe(422)

@@ -14,6 +14,7 @@ import { memoryRiak } from '../../../support/open-blog.ts'
 import { runTestRestore, runTestExport, exportsFolder } from '../../../support/round-trip.ts'
 import { sendAs, severalSites, signIn, addFromLibrary } from '../../../support/several-sites.ts'
 import type { SeveralSites, TestSite } from '../../../support/several-sites.ts'
+import { rounds } from '../../../support/rounds.ts'
 import { fakeClock } from '../../../support/fake-clock.ts'
 
 let server: SeveralSites
@@ -303,7 +304,7 @@ describe('a crosspost', () => {
 
   test('takes the same number of reads regardless of the number of sites', async () => {
     const costs: number[][] = []
-    for (const count of [2, 12]) {
+    for (const count of [2, rounds(5, 12)]) {
       // The clock is frozen, so change feed polls are not counted.
       const clock = fakeClock()
       const riak = memoryRiak(clock)

@@ -103,7 +103,10 @@ describe('the email preferences link', () => {
 
   test('can unsubscribe from everything, but not one post, while the comment is unreadable', async () => {
     await app.form(path, { choice: 'mail' })
-    app.blog.failing.set('comments.read', new OperationError('BLOG_TIMEOUT', 'no index answers'))
+    app.blog.riak.faults.fail(
+      { type: 'comments' },
+      new OperationError('BLOG_UNAVAILABLE', 'no node answers'),
+    )
     expect(await (await app.get(path)).text()).toContain('value="none"')
     expect((await app.form(path, { choice: 'post' })).status).toBe(503)
     expect((await app.form(path, { 'List-Unsubscribe': 'One-Click' })).status).toBe(200)

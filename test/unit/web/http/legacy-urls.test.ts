@@ -1,15 +1,18 @@
 import * as fc from 'fast-check'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { png } from '../../../support/files.ts'
+import { rounds } from '../../../support/rounds.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 describe('legacy URLs', () => {
+  /** Shared by the tests that only send requests. */
+  let shared: TestApp
   let app: TestApp
-  beforeEach(async () => {
-    app = openTestApp()
+  beforeAll(async () => {
+    app = shared = openTestApp()
     await fillSampleBlog(app.blog)
     await app.blog.posts.create(
       {
@@ -21,7 +24,10 @@ describe('legacy URLs', () => {
       },
       { by: 'vilem' },
     )
+    await app.blog.settle()
   })
+  beforeEach(() => void (app = shared))
+  const useOwnApp = (): void => void (app = openTestApp({ copyOf: shared.blog }))
   const getRedirect = async (path: string): Promise<string> => {
     const response = await app.get(path)
     return `${response.status} ${response.headers.get('location') ?? ''}`.trim()
@@ -59,6 +65,7 @@ describe('legacy URLs', () => {
     ['/2017/12/amp', '302 /posts/amp'],
     ['/2017/12/feed', '302 /posts/feed'],
   ])('distinguishes a sub-resource suffix from a post with that slug: %s', async (path, to) => {
+    useOwnApp()
     for (const title of ['Feed', 'AMP', 'RSS2']) {
       await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
     }
@@ -159,6 +166,7 @@ describe('legacy URLs', () => {
   })
 
   test('guesses a tag only from a simplified spelling, and only temporarily', async () => {
+    useOwnApp()
     const tags = ['F#', 'net', 'sea fish', 'go', 'go!']
     await app.blog.posts.create({ title: 'Tags', tags, status: 'published' }, { by: 'vilem' })
     await app.blog.addTagRedirects(new Map([['fsharp', 'f#']]))
@@ -175,6 +183,7 @@ describe('legacy URLs', () => {
   })
 
   test('guesses a tag from its accented, punctuated or nested spelling', async () => {
+    useOwnApp()
     const tags = ['zurich', 'salt pepper', 'whats new', 'c++', 'c++ tips', 'rss', '🐟']
     await app.blog.posts.create({ title: 'Tags', tags, status: 'published' }, { by: 'vilem' })
     await app.blog.addTagRedirects(new Map([['turicum', 'zurich']]))
@@ -199,6 +208,7 @@ describe('legacy URLs', () => {
   })
 
   test('prefers a post to the listing that its index.html could also mean', async () => {
+    useOwnApp()
     for (const title of ['2001', '7', 'Home', 'Riak'])
       await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
     await app.blog.posts.create({ title: '2002' }, { by: 'vilem' })
@@ -216,6 +226,7 @@ describe('legacy URLs', () => {
   })
 
   test('no redirect leads back to itself', async () => {
+    useOwnApp()
     const tags = ['ci/cd', 'zurich', 'old', 'new', 'index.rss']
     await app.blog.posts.create({ title: 'Café', tags, status: 'published' }, { by: 'vilem' })
     await app.blog.addTagRedirects(new Map(Object.entries({ old: 'new', new: 'old' })))
@@ -239,7 +250,7 @@ describe('legacy URLs', () => {
       }
     }
     await fc.assert(fc.property(paths, endsWithoutLoop), {
-      numRuns: 500,
+      numRuns: rounds(150, 500),
       examples: [['/tags/index.php'], ['/tags/old?page=9']],
     })
   })
@@ -254,6 +265,7 @@ describe('legacy URLs', () => {
     ['post', '気温35℃'],
     ['page', 'Who’s there?'],
   ] as const)('finds the %s “%s” by its title as typed', async (kind, title) => {
+    useOwnApp()
     const path = `/${kind}s/${encodeURIComponent(title)}`
     const { post } = await app.blog.posts.create({ title, kind }, { by: 'vilem' })
     expect(await getRedirect(path)).toBe('404')
@@ -266,6 +278,7 @@ describe('legacy URLs', () => {
   })
 
   test('prefers a slug or alias to a typed title, even that of a draft', async () => {
+    useOwnApp()
     for (const input of [
       { title: 'Resume', status: 'published' },
       { slug: 'résumé', status: 'published', aliases: ['posts/resumé'] },
@@ -283,6 +296,7 @@ describe('legacy URLs', () => {
   })
 
   test('redirects legacy queries while the home page is cached', async () => {
+    useOwnApp()
     await app.get('/')
     expect(await getRedirect('/?feed=rss2')).toBe('301 /feed.rss')
     expect(await getRedirect('/blog')).toBe('301 /')
@@ -315,6 +329,7 @@ describe('legacy URLs', () => {
     ['/swarm/part-two/', '302 /posts/swarm'],
     ['/blog/log/', '302 /posts/log'],
   ])('redirects permanently only if a guess is unambiguous: %s', async (path, to) => {
+    useOwnApp()
     const fields = { status: 'published', publishedAt: '2014-06-01T01:00:00Z' } as const
     for (const title of ['Swarm', 'Log', 'Log'])
       await app.blog.posts.create({ title, ...fields }, { by: 'vilem' })
@@ -333,6 +348,7 @@ describe('legacy URLs', () => {
   })
 
   test('redirects an imported file’s old path', async () => {
+    useOwnApp()
     const { media } = app.blog
     const upload = { bytes: png, name: 'cat.png', contentType: 'image/png', by: 'import' }
     const { file } = await media.put(upload)
@@ -391,8 +407,11 @@ describe('legacy URLs', () => {
   })
 
   test('skips the alias lookup for POST requests and /api paths', async () => {
+    useOwnApp()
+    const types: string[] = []
+    app.blog.riak.hooks.beforeGet = ({ type }) => void types.push(type)
     expect((await app.form('/everything', {})).status).toBe(404)
     expect((await app.get('/api/everything/')).status).toBe(404)
-    expect(app.blog.calls.get('posts.byAlias') ?? 0).toBe(0)
+    expect(types).not.toContain('slugs')
   })
 })

@@ -431,8 +431,8 @@ describe('page cache memory', () => {
   })
 
   test('pages are accounted by their compressed size', async () => {
-    const { cache } = open()
-    const long = 'A sentence that says the same again and again. '.repeat(10_000)
+    const { cache } = open({ hears: false }, 1 / 16)
+    const long = 'A sentence that says the same again and again. '.repeat(625)
     for (let n = 0; n < 200; n++) await cache.get(`/${n}`, async () => page(`${n} ${long}`))
     for (let n = 0; n < 200; n++) expect(cache.peek(`/${n}`)).toBeDefined()
     expect(await text(cache.peek('/7'))).toBe(`7 ${long}`)

@@ -37,7 +37,7 @@ async function startServer({ version = '1.0.0', ...more }: Settings = {}): Promi
 
 async function startDuringOutage(settings: Settings = {}): Promise<TestApp> {
   const app = await startServer(settings)
-  app.blog.failure = outage
+  app.blog.riak.faults.fail({}, outage)
   return app
 }
 
@@ -61,6 +61,12 @@ const waitForSave = (app: TestApp): Promise<unknown> => {
   const before = file.replacements
   app.clock.advance(jobTable['save-page-snapshots'].everyMs)
   return until('the snapshots are saved', 30_000, () => file.replacements > before)
+}
+
+/** For a server whose first save may have happened already. */
+const waitForKey = (app: TestApp, key: string): Promise<unknown> => {
+  app.clock.advance(jobTable['save-page-snapshots'].everyMs)
+  return until(`${key} is saved`, 30_000, () => file.bytes && readKeys(file).includes(key))
 }
 
 test('a page that was cached before another process erased data is not saved afterwards', async () => {
@@ -120,7 +126,7 @@ describe('a server restarted during a store outage', () => {
     await waitForSave(before)
     const after = await startDuringOutage()
     await after.get('/')
-    after.blog.failure = undefined
+    after.blog.riak.faults.clear()
     after.clock.advance(pageRetryMs)
     await after.get('/')
     await until('the page is fresh', 5_000, async () => {
@@ -174,7 +180,7 @@ describe('a server restarted during a store outage', () => {
     await fillSampleBlog(after.blog)
     after.clock.advance(pageSnapshotAgeMsMax + pageStaleMs)
     await after.start()
-    after.blog.failure = outage
+    after.blog.riak.faults.fail({}, outage)
     expect((await after.get('/posts/short')).status).toBe(503)
   })
 
@@ -215,7 +221,7 @@ describe('page snapshots', () => {
     await app.get('/archive', own)
     app.clock.advance(pagePromotionMs)
     await app.get('/archive', own)
-    await waitForSave(app)
+    await waitForKey(app, '/')
     await app.close()
     expect(readKeys(file)).toEqual(['/'])
   })
@@ -223,8 +229,7 @@ describe('page snapshots', () => {
   test('drop a deleted post immediately', async () => {
     const app = await startServer()
     await requestRepeatedly(app, '/posts/short')
-    await waitForSave(app)
-    expect(readKeys(file)).toContain('/posts/short')
+    await waitForKey(app, '/posts/short')
     const found = await app.blog.posts.bySlug('short')
     if (found.kind !== 'post') throw new Error('the sample blog has this post')
     const headers = { 'if-match': '*' }

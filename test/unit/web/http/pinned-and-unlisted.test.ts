@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { limits } from '../../../../src/common/limits.ts'
 import type { PostInput, PostView } from '../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../../../support/test-app.ts'
 
 let app: TestApp
 let days: number
@@ -93,8 +93,8 @@ describe('an unlisted post', () => {
 
   test('appears once in the admin post list, also when filtered', async () => {
     await publish('Secret', { unlisted: true })
-    app.blog.addAccount('ed', 'admin')
-    const headers = await app.blog.signIn('ed')
+    await addAccount(app.blog, 'ed', 'admin')
+    const headers = await startSession(app.blog, 'ed')
     for (const query of ['', '?tag=sea', '?find=secret']) {
       const html = await (await app.get(`/admin/posts${query}`, headers)).text()
       expect(html.match(/>Unlisted</g), query).toHaveLength(1)

@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { formatPostFile, parsePostFile } from '../../../../src/import-export/export/post-file.ts'
 import type { PostInput } from '../../../../src/store/blog/blog.ts'
 import { confirmIfAsked, sentForm } from '../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../../../support/test-app.ts'
 
 let app: TestApp
 beforeEach(() => {
@@ -75,8 +75,8 @@ test.each([
   ['enables math when TeX is first typed', 'Plain', true],
   ['leaves math off in a post that already had TeX', '$a^2$', false],
 ])('the editor %s', async (_name, body, hasMath) => {
-  app.blog.addAccount('ed', 'admin')
-  const headers = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ed')) }
+  await addAccount(app.blog, 'ed', 'admin')
+  const headers = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, 'ed')) }
   const { id } = await create({ title: 'Area', body, status: 'draft' })
   const form = sentForm(await (await app.get(`/admin/posts/${id}`, headers)).text(), 'id="writing"')
   form.set('body', 'Now $b^2$')

@@ -156,7 +156,7 @@ describe('a resized image', () => {
   test('is served even if storing it fails', async () => {
     const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(2_000))
-    app.blog.failing.set('media.storeResized', new Error('away'))
+    app.blog.riak.hooks.put = () => Promise.reject(new Error('away'))
     expect(await (await app.get(`/media/${hash}/480/a.jpg`)).text()).toBe('a picture of 480')
   })
 
@@ -184,9 +184,7 @@ describe('a resized image', () => {
 
 /** Opens another server on the same store, without an image scaler. */
 function openWithoutScaler(app: TestApp): TestApp {
-  const other = openTestApp()
-  other.blog.beginWith(app.blog)
-  return other
+  return openTestApp({ copyOf: app.blog })
 }
 
 describe('og:image', () => {

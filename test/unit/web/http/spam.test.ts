@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { commentBurstMax, previewBurstMax } from '../../../../src/web/http/request/sender.ts'
 import { scriptedCheck, type ScriptedCheck } from '../../../support/spam-checks.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { openTestApp, writeToken, type TestApp } from '../../../support/test-app.ts'
 import { metricsHeaders } from '../../../support/metrics-token.ts'
 
 let check: ScriptedCheck
@@ -67,8 +67,10 @@ describe('a comment over the API', () => {
     const { status, made } = await post(comment)
     expect([status, made['status']]).toEqual([202, 'pending'])
     expect(made).toMatchObject({ author: 'Ana', body: 'Hi', parent: null })
-    expect(app.blog.calls.get('comments.discard')).toBe(1)
-    expect(app.blog.calls.get('comments.add')).toBeUndefined()
+    await app.blog.settle()
+    expect(await app.blog.spamReport()).toEqual({ killed: 1 })
+    expect(await app.blog.comments.read(String(made['id']))).toBeUndefined()
+    expect(await app.blog.riak.listKeys({ type: 'comments', bucket: 'blog' })).toEqual([])
   })
 
   test('is spam without an Akismet call if the honeypot is filled', async () => {
@@ -79,7 +81,7 @@ describe('a comment over the API', () => {
   })
 
   test('is approved without a spam check if it has a write token', async () => {
-    expect((await post({ ...comment, contact_me_by_fax: 'yes' }, 'W')).status).toBe(201)
+    expect((await post({ ...comment, contact_me_by_fax: 'yes' }, writeToken)).status).toBe(201)
     expect(check.asked).toEqual([])
   })
 

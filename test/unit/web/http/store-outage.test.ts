@@ -47,7 +47,7 @@ describe.each([
   ['unsettled', unsettled],
 ])('while the store is %s', (_state, failure) => {
   test.each(unseen)('%s is an uncacheable 503 with Retry-After', async (path) => {
-    app.blog.failure = failure
+    app.blog.riak.faults.fail({}, failure)
     for (const method of ['GET', 'HEAD']) {
       const response = await app.send(method, path, undefined, { token: '' })
       expect([method, response.status, response.headers.get('retry-after')]).toEqual([
@@ -67,7 +67,7 @@ describe.each([
   test.each(['GET', 'HEAD'])(
     'an uncached home page is a 503 with an explanation (%s)',
     async (method) => {
-      app.blog.failure = failure
+      app.blog.riak.faults.fail({}, failure)
       for (const headers of [{}, { cookie: 'ringpost_x=1' }]) {
         const response = await app.fetch(new Request('https://blog.example/', { method, headers }))
         expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
@@ -75,7 +75,7 @@ describe.each([
         const text = await response.text()
         if (method === 'GET') expect(text).toContain('Posts are temporarily unavailable')
       }
-      app.blog.failure = undefined
+      app.blog.riak.faults.clear()
       expect(await (await app.get('/')).text()).toContain('Everything at once')
     },
   )
@@ -84,11 +84,11 @@ describe.each([
     '%s is a 503 until the settings have been read',
     async (path) => {
       const fresh = openTestApp(withSearch)
-      fresh.blog.failure = failure
+      fresh.blog.riak.faults.fail({}, failure)
       const response = await fresh.get(path)
       expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
       expect(response.headers.get('cache-control')).toContain('no-store')
-      fresh.blog.failure = undefined
+      fresh.blog.riak.faults.clear()
       fresh.clock.advance(pageStaleMs)
       expect((await fresh.get(path)).status).not.toBe(503)
     },
@@ -97,7 +97,7 @@ describe.each([
   test('robots.txt is served unchanged', async () => {
     const before = await (await app.get('/robots.txt')).text()
     const fresh = openTestApp()
-    fresh.blog.failure = failure
+    fresh.blog.riak.faults.fail({}, failure)
     const response = await fresh.get('/robots.txt')
     expect([response.status, await response.text()]).toEqual([200, before])
   })
@@ -105,7 +105,7 @@ describe.each([
   test.each(['/api/posts', '/api/tags', '/api/tags/riak', '/api/posts/01HZZZZZZZ0000000000000001'])(
     '%s is an uncacheable problem+json response with Retry-After',
     async (path) => {
-      app.blog.failure = failure
+      app.blog.riak.faults.fail({}, failure)
       const response = await app.get(path)
       expect(response.status).toBe(503)
       expect(response.headers.get('content-type')).toBe('application/problem+json')
@@ -116,7 +116,7 @@ describe.each([
 
   test('a cached feed is served unchanged with Ringpost-Stale', async () => {
     const before = await (await app.get('/feed.atom')).text()
-    app.blog.failure = failure
+    app.blog.riak.faults.fail({}, failure)
     app.clock.advance(pageStaleMs)
     const response = await app.get('/feed.atom')
     expect([response.status, response.headers.get('ringpost-stale')]).toEqual([200, '1'])
@@ -126,7 +126,7 @@ describe.each([
 
   test('a stale page has a different ETag from the fresh one', async () => {
     const page = (await app.get('/')).headers.get('etag') ?? ''
-    app.blog.failure = failure
+    app.blog.riak.faults.fail({}, failure)
     app.clock.advance(pageStaleMs)
     const copy = await app.get('/', { 'if-none-match': page })
     expect([copy.status, copy.headers.get('ringpost-stale')]).toEqual([200, '1'])
@@ -142,7 +142,7 @@ describe.each([
 
   test('a personalised page falls back to the cached public page with a notice', async () => {
     await app.get('/posts/short')
-    app.blog.failure = failure
+    app.blog.riak.faults.fail({}, failure)
     for (const [path, cookie] of [
       ['/posts/short', 'ringpost_held=01HZZZZZZZ0000000000000009'],
       ['/posts/short?reply=x', ''],
@@ -162,10 +162,11 @@ describe.each([
 
   test('a page is served stale after a comment change but not after a post change', async () => {
     for (const path of ['/posts/short', '/posts/node-v8']) await app.get(path)
-    app.blog.change({ kind: 'comment', postId: ids.get('node-v8') ?? '' })
-    const id = ids.get('short') ?? ''
-    app.blog.change({ kind: 'post', id, slugs: ['short'], listings: [] })
-    app.blog.failure = failure
+    const comment = { author: 'Ada', body: 'New' }
+    await app.blog.comments.add(ids.get('node-v8') ?? '', comment, { verdict: 'approved' })
+    const change = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+    await app.blog.posts.save(ids.get('short') ?? '', { body: 'Changed.' }, change)
+    app.blog.riak.faults.fail({}, failure)
     app.clock.advance(pageStaleMs)
     const shown = async (path: string): Promise<[number, string | null]> => {
       const response = await app.get(path)
@@ -177,7 +178,7 @@ describe.each([
 
   test('a failed personalised render does not mark the public page as stale', async () => {
     await app.get('/posts/short')
-    app.blog.failure = failure
+    app.blog.riak.faults.fail({}, failure)
     await app.get('/posts/short', { cookie: 'ringpost_x=1' })
     expect((await app.get('/posts/short')).headers.get('ringpost-stale')).toBeNull()
   })
@@ -185,13 +186,13 @@ describe.each([
 
 describe('unreadable layout data', () => {
   test('limits page caching to a second', async () => {
-    app.blog.failing.set('listings.tags', outage)
+    app.blog.riak.faults.fail({ key: 'catalog/tags' }, outage)
     const half = await app.get('/posts/short')
     expect(half.status).toBe(200)
     expect(half.headers.get('cache-control')).toBe(
       'public, max-age=1, must-revalidate, stale-if-error=0',
     )
-    app.blog.failing.delete('listings.tags')
+    app.blog.riak.faults.clear()
     app.clock.advance(limits.missingPageFreshMs)
     const whole = await app.get('/posts/short')
     expect(await whole.text()).toContain('Ring of Keys')
@@ -199,13 +200,13 @@ describe('unreadable layout data', () => {
   })
 
   test('causes a 503 while its settings are unknown', async () => {
-    app.blog.failing.set('settings', outage)
+    app.blog.riak.faults.fail({ type: 'sites' }, outage)
     expect((await app.get('/posts/short')).status).toBe(503)
   })
 
   test('falls back to the last loaded values', async () => {
     await app.get('/posts/short')
-    app.blog.failing.set('settings', outage)
+    app.blog.riak.faults.fail({ type: 'sites' }, outage)
     app.clock.advance(pageStaleMs)
     const page = await app.get('/posts/short')
     expect(await page.text()).toContain('Ring of Keys')
@@ -215,15 +216,15 @@ describe('unreadable layout data', () => {
 
 describe('an incomplete page', () => {
   test('is re-rendered after a second, but can be served in an outage', async () => {
-    app.blog.failing.set('comments.ofPost', unsettled)
+    app.blog.riak.faults.fail({ type: 'threads' }, unsettled)
     expect(await (await app.get('/posts/short')).text()).toContain('Comments could not be loaded')
-    app.blog.failing.delete('comments.ofPost')
+    app.blog.riak.faults.clear()
     app.clock.advance(limits.missingPageFreshMs)
     expect(await (await app.get('/posts/short')).text()).not.toContain('could not be loaded')
-    app.blog.failing.set('comments.ofPost', unsettled)
+    app.blog.riak.faults.fail({ type: 'threads' }, unsettled)
     app.clock.advance(pageStaleMs)
     await app.get('/posts/short')
-    app.blog.failure = outage
+    app.blog.riak.faults.fail({}, outage)
     app.clock.advance(limits.missingPageFreshMs)
     expect((await app.get('/posts/short')).headers.get('ringpost-stale')).toBe('1')
   })
@@ -240,8 +241,7 @@ describe('an empty blog', () => {
         'public, max-age=1, must-revalidate, stale-if-error=0',
       )
       // Simulate a write by another process, which emits no local event.
-      empty.blog.change = () => undefined
-      await fillSampleBlog(empty.blog)
+      empty.blog.riak.copyFrom(app.blog.riak)
       empty.clock.advance(limits.pageFreshMs)
       const after = await empty.get(path)
       expect(await after.text()).not.toBe(await before.text())
@@ -251,7 +251,7 @@ describe('an empty blog', () => {
 })
 
 test('/about falls back to the settings text while the slug lookup is inconclusive', async () => {
-  app.blog.failing.set('posts.bySlug', unsettled)
+  app.blog.riak.faults.fail({ type: 'slugs' }, unsettled)
   const response = await app.get('/about')
   expect([response.status, response.headers.get('cache-control')]).toEqual([
     200,

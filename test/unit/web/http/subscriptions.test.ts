@@ -10,7 +10,13 @@ import { publishAndSettle } from '../../../support/save-post.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { runServerJobs, startBlogServer } from '../../../support/server-jobs.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
-import { openTestApp, testSecret, type TestApp } from '../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  testSecret,
+  type TestApp,
+} from '../../../support/test-app.ts'
 
 const ana = 'ana@example.org'
 const link = subscriptionLink(hashEmail(ana), testSecret)
@@ -38,8 +44,8 @@ async function upload(files: Record<string, string>, query = ''): Promise<Respon
 
 beforeEach(async () => {
   app = openTestApp({ sendsMail: true, trustProxy: 1 })
-  app.blog.addAccount('ada', 'admin')
-  admin = { ...(await app.blog.signIn('ada')), 'sec-fetch-site': 'same-origin' }
+  await addAccount(app.blog, 'ada', 'admin')
+  admin = { ...(await startSession(app.blog, 'ada')), 'sec-fetch-site': 'same-origin' }
   await app.form(path, { do: 'on' }, admin)
 })
 
@@ -47,7 +53,7 @@ describe('the subscribe form', () => {
   test('is available only if email is configured and the newsletter is on', async () => {
     expect(await open('/subscribe')).toContain('name="email"')
     await app.form(path, { do: 'off' }, admin)
-    app.blog.change({ kind: 'settings' })
+    await app.blog.changeSettings({ tagline: 'Invalidates the pages' }, 'ada')
     expect(await open('/subscribe')).not.toContain('name="email"')
     expect((await subscribe(ana)).status).toBe(303)
     expect(await stateOfAna()).toBeUndefined()
@@ -136,7 +142,10 @@ describe('subscriber CSV files', () => {
   })
 
   test('report their result while the list of posts is unavailable', async () => {
-    app.blog.failing.set('listings.page', new OperationError('BLOG_UNSETTLED', 'nodes are down'))
+    app.blog.riak.faults.fail(
+      { type: 'indexes', key: 'all' },
+      new OperationError('BLOG_UNSETTLED', 'nodes are down'),
+    )
     expect(await (await upload({ 'a.csv': ana })).text()).toContain('Added or updated: 1.')
   })
 

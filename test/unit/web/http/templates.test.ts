@@ -13,7 +13,7 @@ import {
   writeTemplates,
   type TemplateFiles,
 } from '../../../support/template-folder.ts'
-import { testSecret } from '../../../support/test-app.ts'
+import { addAccount, startSession, testSecret } from '../../../support/test-app.ts'
 
 test.each(['/', '/posts/tea', '/subscribe'])(
   'the built-in script of %s is allowed beside templates',
@@ -63,8 +63,11 @@ test.each<[TemplateFiles | string, string | undefined]>([
   ],
 ])('Appearance names the controls that %j overrides', async (files, controls) => {
   const { app } = await openBlog(files)
-  app.blog.addAccount('ann', 'admin')
-  const response = await app.get('/admin/appearance?done=saved', await app.blog.signIn('ann'))
+  await addAccount(app.blog, 'ann', 'admin')
+  const response = await app.get(
+    '/admin/appearance?done=saved',
+    await startSession(app.blog, 'ann'),
+  )
   const html = await response.text()
   expect(/override these controls: (.*?)\./.exec(html)?.[1]).toBe(controls)
   expect(html.includes('Readers will see the changes')).toBe(controls === undefined)

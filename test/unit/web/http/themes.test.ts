@@ -44,7 +44,7 @@ async function renderWithTheme(
     { title: 'Boats', body: '![A boat](/boat.png)\n\nThey float.', status: 'published' },
     { by: 'ann' },
   )
-  app.blog.site_settings = { ...app.blog.site_settings, look }
+  await app.blog.changeSettings({ look }, 'ann')
   const response = await app.get(path)
   return {
     html: await response.text(),
@@ -162,7 +162,7 @@ describe('a themed page', () => {
     const about = { name: 'logo.png', contentType: 'image/png', by: 'ann' }
     const { file } = await app.blog.media.put({ ...about, bytes: png })
     const logo = mediaPath(file)
-    app.blog.site_settings = { ...app.blog.site_settings, look: { logo } }
+    await app.blog.changeSettings({ look: { logo } }, 'ann')
     const html = await (await app.get('/')).text()
     expect(html).toContain(
       `<img class="logo" src="${logo}" alt="Ring of Keys" width="2" height="1">`,

@@ -7,8 +7,7 @@ import { createApp } from '../../../../src/web/http/app.tsx'
 import { corruptObject } from '../../../support/corrupt-object.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
-import { testSecret } from '../../../support/test-app.ts'
-import { testPassword as password } from '../../../support/watched-blog.ts'
+import { testPassword as password, testSecret } from '../../../support/test-app.ts'
 
 type Kind = 'subscriber' | 'account' | 'token' | 'post' | 'autosave' | 'erasure'
 

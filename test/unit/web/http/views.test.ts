@@ -1,8 +1,9 @@
 import { beforeEach, expect, test } from 'vitest'
 
+import { OperationError } from '../../../../src/common/errors.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { extractVisibleText } from '../../../support/visible-text.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession, type TestApp } from '../../../support/test-app.ts'
 
 const reader = {
   'user-agent': 'Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Gecko/20100101 Firefox/128.0',
@@ -12,14 +13,14 @@ let app: TestApp
 let postId: string
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ana', 'admin')
+  await addAccount(app.blog, 'ana', 'admin')
   const post = { title: 'Boats <b>', slug: 'boats', status: 'published' } as const
   postId = (await app.blog.posts.create(post, { by: 'ana' })).post.id
 })
 
 const today = () => app.blog.views.report('UTC', 1)
 const total = async () => (await today()).days[0]?.views
-const overview = async () => (await app.get('/admin', await app.blog.signIn('ana'))).text()
+const overview = async () => (await app.get('/admin', await startSession(app.blog, 'ana'))).text()
 
 test('counts a view for rendered, cached, 304 and personalised pages, without a cookie', async () => {
   const made = await app.get('/posts/boats', reader)
@@ -33,7 +34,7 @@ test('counts a view for rendered, cached, 304 and personalised pages, without a 
 })
 
 test('counts a view while the sidebar is unreadable', async () => {
-  app.blog.failing.set('listings.tags', new Error('away'))
+  app.blog.riak.faults.fail({ key: 'catalog/tags' }, new OperationError('BLOG_UNAVAILABLE', 'away'))
   await app.get('/posts/boats', reader)
   expect(await total()).toBe(1)
 })
@@ -46,7 +47,7 @@ test('does not count bots, prefetches, iframes, HEAD, errors, feeds or signed-in
     { ...reader, 'sec-purpose': 'prefetch;prerender' },
     { ...reader, purpose: 'prefetch' },
     { ...reader, 'sec-fetch-dest': 'iframe' },
-    { ...reader, ...(await app.blog.signIn('ana')) },
+    { ...reader, ...(await startSession(app.blog, 'ana')) },
   ]) {
     expect((await app.get('/posts/boats', headers)).status).toBe(200)
   }
@@ -89,14 +90,14 @@ test('the dashboard shows an unlisted post only to users who can edit it', async
   await app.blog.posts.save(postId, { unlisted: true }, { by: 'ana', ifMatch: '*', mode: 'change' })
   await app.get('/posts/boats', reader)
   expect(await overview()).toContain('/posts/boats')
-  app.blog.addAccount('bob', 'author')
-  const html = await (await app.get('/admin', await app.blog.signIn('bob'))).text()
+  await addAccount(app.blog, 'bob', 'author')
+  const html = await (await app.get('/admin', await startSession(app.blog, 'bob'))).text()
   expect(html).not.toContain('/posts/boats')
 })
 
 test('views are neither counted nor shown when the setting is off', async () => {
   await app.get('/', reader)
-  const session = { ...(await app.blog.signIn('ana')), 'sec-fetch-site': 'same-origin' }
+  const session = { ...(await startSession(app.blog, 'ana')), 'sec-fetch-site': 'same-origin' }
   await app.form('/admin/settings', { views: 'off' }, session)
   await app.get('/', reader)
   await app.get('/', reader)

@@ -6,7 +6,13 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import type { Role } from '../../../../../src/store/blog/blog.ts'
 import { isFullRun, variants } from '../../../../support/rounds.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  writeToken,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
@@ -23,8 +29,8 @@ const as = (role: Role): Session => sessions.get(role)!
 beforeAll(async () => {
   app = openTestApp()
   for (const role of roles) {
-    app.blog.addAccount(`an-${role}`, role)
-    sessions.set(role, await app.blog.signIn(`an-${role}`))
+    await addAccount(app.blog, `an-${role}`, role)
+    sessions.set(role, await startSession(app.blog, `an-${role}`))
   }
   // The post belongs to both its creator and the user that it was handed over to.
   const options = { by: 'an-author', id: postId }
@@ -37,8 +43,8 @@ beforeAll(async () => {
 let unavailable: { readonly app: TestApp; readonly session: Session }
 beforeAll(async () => {
   const other = openTestApp()
-  other.blog.addAccount('ann', 'admin')
-  unavailable = { app: other, session: await other.blog.signIn('ann') }
+  await addAccount(other.blog, 'ann', 'admin')
+  unavailable = { app: other, session: await startSession(other.blog, 'ann') }
   other.blog.riak.faults.fail({}, new OperationError('BLOG_TIMEOUT', 'no answer'))
 })
 
@@ -223,7 +229,7 @@ describe('admin access control', () => {
   })
 
   test('rejects API tokens, just as the API rejects sessions', async () => {
-    expect((await app.get('/admin', { authorization: 'Bearer W' })).status).toBe(303)
+    expect((await app.get('/admin', { authorization: `Bearer ${writeToken}` })).status).toBe(303)
     const response = await app.send(
       'POST',
       '/api/posts',

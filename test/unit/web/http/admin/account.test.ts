@@ -2,9 +2,14 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { loginTries } from '../../../../../src/web/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
-import { testPassword } from '../../../../support/watched-blog.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  testPassword,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const unavailable = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
@@ -14,8 +19,8 @@ let app: TestApp
 let session: { readonly cookie: string }
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ana', 'author')
-  session = await app.blog.signIn('ana')
+  await addAccount(app.blog, 'ana', 'author')
+  session = await startSession(app.blog, 'ana')
 })
 
 const send = (path: string, fields: Record<string, string>): Promise<Response> =>
@@ -30,7 +35,7 @@ const changePassword = (fields: Record<string, string> = {}): Promise<Response> 
 
 describe('the account page', () => {
   test('is valid HTML and shows the profile and sessions', async () => {
-    await app.blog.signIn('ana')
+    await startSession(app.blog, 'ana')
     const html = await (await app.get('/admin/account', session)).text()
     expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('value="ana@example.org"')
@@ -61,7 +66,7 @@ describe('the account page', () => {
 
 describe('changing the password', () => {
   test('revokes all sessions and starts a new one', async () => {
-    const other = await app.blog.signIn('ana')
+    const other = await startSession(app.blog, 'ana')
     const response = await changePassword()
     expect([response.status, response.headers.get('location')]).toEqual([
       303,
@@ -100,9 +105,9 @@ describe('changing the password', () => {
 
 describe('sessions', () => {
   test('can be revoked individually, only by their owner', async () => {
-    const other = await app.blog.signIn('ana')
-    app.blog.addAccount('ben', 'admin')
-    const ben = await app.blog.signIn('ben')
+    const other = await startSession(app.blog, 'ana')
+    await addAccount(app.blog, 'ben', 'admin')
+    const ben = await startSession(app.blog, 'ben')
     const html = await (await app.get('/admin/account', session)).text()
     const id = /name="end" value="([0-9a-f]{64})"/.exec(html)?.[1] ?? ''
     await app.form('/admin/account/sessions', { end: id }, { ...sameOrigin, ...ben })
@@ -114,7 +119,7 @@ describe('sessions', () => {
   })
 
   test('can all be revoked together', async () => {
-    const other = await app.blog.signIn('ana')
+    const other = await startSession(app.blog, 'ana')
     const response = await send('/admin/account/sessions', { end: 'all' })
     expect(response.headers.get('location')).toBe('/admin/login?signed=ended')
     for (const ended of [other, session]) expect((await app.get('/admin', ended)).status).toBe(303)

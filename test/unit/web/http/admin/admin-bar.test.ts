@@ -1,13 +1,18 @@
 import { beforeEach, expect, test } from 'vitest'
 
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 let app: TestApp
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ann', 'author')
-  app.blog.addAccount('edna', 'editor')
+  await addAccount(app.blog, 'ann', 'author')
+  await addAccount(app.blog, 'edna', 'editor')
   for (const by of ['ann', 'edna']) {
     const post = { title: `Of ${by}`, slug: `of-${by}`, author: by, status: 'published' } as const
     await app.blog.posts.create(post, { by })
@@ -15,7 +20,7 @@ beforeEach(async () => {
 })
 
 async function barOn(path: string, name: string): Promise<string> {
-  const html = await (await app.get(path, await app.blog.signIn(name))).text()
+  const html = await (await app.get(path, await startSession(app.blog, name))).text()
   expect(await findHtmlErrors(html)).toEqual([])
   return /<div class="visitor">.*?<\/div>/s.exec(html)?.[0] ?? ''
 }

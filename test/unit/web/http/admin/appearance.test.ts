@@ -4,7 +4,12 @@ import type { ThemeSettings } from '../../../../../buckets/sites/theme.ts'
 import { presets } from '../../../../../src/web/http/themes/themes.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const path = '/admin/appearance'
 
@@ -21,9 +26,9 @@ interface AppearanceFixture {
 
 async function setUp(look: ThemeSettings = {}): Promise<AppearanceFixture> {
   const app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
+  await addAccount(app.blog, 'ann', 'admin')
   await app.blog.changeSettings({ look }, 'ann')
-  const { cookie } = await app.blog.signIn('ann')
+  const { cookie } = await startSession(app.blog, 'ann')
   const headers = { cookie, 'sec-fetch-site': 'same-origin' }
   return {
     app,
@@ -136,8 +141,8 @@ describe('/admin/appearance', () => {
     expect(html).toContain('Your changes were not saved: logo: must be a local path')
     expect(html).toContain('value="javascript:x"')
     expect(await look()).toEqual({})
-    app.blog.addAccount('bob', 'editor')
-    const { cookie } = await app.blog.signIn('bob')
+    await addAccount(app.blog, 'bob', 'editor')
+    const { cookie } = await startSession(app.blog, 'bob')
     expect((await app.get(path, { cookie })).status).toBe(403)
   })
 })

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest'
 
 import type { ClusterReport } from '../../../../../src/web/http/context/app-context.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp } from '../../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession } from '../../../../support/test-app.ts'
 
 const up = {
   address: '10.0.0.1:8087',
@@ -36,8 +36,8 @@ const report: ClusterReport = {
 
 async function page(cluster?: () => Promise<ClusterReport>): Promise<string> {
   const app = openTestApp(cluster === undefined ? {} : { cluster })
-  app.blog.addAccount('ann', 'admin')
-  const response = await app.get('/admin/cluster', await app.blog.signIn('ann'))
+  await addAccount(app.blog, 'ann', 'admin')
+  const response = await app.get('/admin/cluster', await startSession(app.blog, 'ann'))
   const html = await response.text()
   expect(response.status).toBe(200)
   expect(await findHtmlErrors(html)).toEqual([])
@@ -114,8 +114,8 @@ test('the cluster page presents an ownership change as a transfer, not as a fail
   app.blog.ring.state = () => ({ isSettled: false, troubleAgeMs: 1_000, moves })
   const status = app.blog.monitoring.status()
   app.blog.monitoring.status = () => ({ ...status, state: 'rebalancing' })
-  app.blog.addAccount('ann', 'admin')
-  const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  await addAccount(app.blog, 'ann', 'admin')
+  const html = await (await app.get('/admin/cluster', await startSession(app.blog, 'ann'))).text()
   expect(html).toContain('is rebalancing')
   expect(html).toContain('Partitions have recently moved')
   expect(html).toContain('7</th><td>n1</td><td>n4</td>')
@@ -129,8 +129,8 @@ test.each([
   const app = openTestApp({ cluster: () => Promise.resolve({ ...report, nodes: [up] }) })
   app.blog.ring.state = () => ({ isSettled: false, troubleAgeMs: 20_000, ...state })
   app.blog.ring.isSteady = () => false
-  app.blog.addAccount('ann', 'admin')
-  const session = await app.blog.signIn('ann')
+  await addAccount(app.blog, 'ann', 'admin')
+  const session = await startSession(app.blog, 'ann')
   expect(await (await app.get('/admin/cluster', session)).text()).toContain(cause)
   expect(await (await app.get('/admin/posts', session)).text()).toContain(notice)
 })
@@ -149,7 +149,7 @@ test.each([false, true])(
 
 test('the cluster page lists the last run of each started job, and warns of a wrong clock', async () => {
   const app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
+  await addAccount(app.blog, 'ann', 'admin')
   vi.spyOn(app.blog.monitoring, 'clockSkewMs').mockReturnValue(1_200_000)
   const job = app.blog.jobRunner.define('report-spam', {
     clock: app.clock,
@@ -158,7 +158,7 @@ test('the cluster page lists the last run of each started job, and warns of a wr
   })
   job.start()
   await job.once()
-  const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  const html = await (await app.get('/admin/cluster', await startSession(app.blog, 'ann'))).text()
   await job.stop()
   expect(await findHtmlErrors(html)).toEqual([])
   expect(html).toContain('clock is 20 minutes ahead of most Riak nodes')
@@ -181,12 +181,12 @@ test.each([
 
 test('the cluster page names the failed items of a job', async () => {
   const app = openTestApp({ cluster: () => Promise.resolve(report) })
-  app.blog.addAccount('ann', 'admin')
+  await addAccount(app.blog, 'ann', 'admin')
   const job = app.blog.jobRunner.define('email-replies', { run: () => undefined })
   job.start()
   app.blog.jobRunner.failedItems('email-replies').add('post/comment', new Error('<unreadable>'))
   app.blog.jobRunner.failedItems('email-replies').add('posts/01K', 'posts/blog/01K cannot be read')
-  const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  const html = await (await app.get('/admin/cluster', await startSession(app.blog, 'ann'))).text()
   await job.stop()
   expect(html.split('id="findings"')[0]).toContain('Failed items awaiting retry: 2')
   expect(html).toContain('<li>posts/blog/01K cannot be read</li>')

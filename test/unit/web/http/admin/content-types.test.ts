@@ -3,15 +3,20 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 let app: TestApp
 let session: { readonly cookie: string }
 
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  session = await app.blog.signIn('ann')
+  await addAccount(app.blog, 'ann', 'admin')
+  session = await startSession(app.blog, 'ann')
 })
 
 const send = (path: string, fields: Record<string, string>): Promise<Response> =>

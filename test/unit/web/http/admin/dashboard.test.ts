@@ -7,13 +7,18 @@ import type { Role } from '../../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { searchOn } from '../../../../support/open-search.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const timeout = new OperationError('BLOG_TIMEOUT', 'no answer')
 
 async function overview(app: TestApp, role: Role): Promise<string> {
-  app.blog.addAccount('ann', role)
-  const html = await (await app.get('/admin', await app.blog.signIn('ann'))).text()
+  await addAccount(app.blog, 'ann', role)
+  const html = await (await app.get('/admin', await startSession(app.blog, 'ann'))).text()
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
@@ -68,8 +73,8 @@ test('the dashboard links to the user’s latest autosave', async () => {
 
 test('an admin page renders when a menu count hangs', async () => {
   const app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  const headers = await app.blog.signIn('ann')
+  await addAccount(app.blog, 'ann', 'admin')
+  const headers = await startSession(app.blog, 'ann')
   let isHanging = false
   app.blog.riak.hooks.queryIndex = (next, { type }) => {
     if (type !== 'comments') return next()

@@ -3,16 +3,20 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { loginTries } from '../../../../../src/web/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { changeProfile } from '../../../../support/change-account.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
-import { testPassword } from '../../../../support/watched-blog.ts'
+import {
+  addAccount,
+  openTestApp,
+  testPassword,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const known = 'ana@example.org'
 const unknown = 'eve@example.org'
 
 let app: TestApp
-beforeEach(() => {
+beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ana', 'admin')
+  await addAccount(app.blog, 'ana', 'admin')
 })
 
 const signIn = (name: string, password = testPassword, headers = {}): Promise<Response> =>

@@ -7,7 +7,12 @@ import type {
 } from '../../../../../src/web/http/context/app-context.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 
@@ -16,7 +21,7 @@ let last: ImportState | undefined
 let steps: string[]
 let packing: NonNullable<Imports['pack']>
 let received: (Omit<FileToImport, 'bytes' | 'others'> & { readonly text: string })[]
-beforeEach(() => {
+beforeEach(async () => {
   last = undefined
   received = []
   steps = []
@@ -35,8 +40,8 @@ beforeEach(() => {
       pack: (signal) => packing(signal),
     },
   })
-  app.blog.addAccount('ann', 'admin')
-  app.blog.addAccount('edna', 'editor')
+  await addAccount(app.blog, 'ann', 'admin')
+  await addAccount(app.blog, 'edna', 'editor')
 })
 
 async function readText(bytes: AsyncIterable<Uint8Array>): Promise<string> {
@@ -46,7 +51,7 @@ async function readText(bytes: AsyncIterable<Uint8Array>): Promise<string> {
 }
 
 async function page(): Promise<string> {
-  const html = await (await app.get('/admin/import', await app.blog.signIn('ann'))).text()
+  const html = await (await app.get('/admin/import', await startSession(app.blog, 'ann'))).text()
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
@@ -61,7 +66,7 @@ async function send(body: string, step: number, by = 'ann'): Promise<Response> {
       else controller.enqueue(bytes.subarray(at, (at += step)))
     },
   })
-  const headers = { ...(await app.blog.signIn(by)), ...sameOrigin }
+  const headers = { ...(await startSession(app.blog, by)), ...sameOrigin }
   return app.stream('/admin/import', stream, {
     ...headers,
     authorization: '',
@@ -76,7 +81,7 @@ const filePart = (text: string, name = 'blog.xml'): string =>
 
 test('only administrators can download an export of the blog', async () => {
   const requestExport = async (by: string): Promise<Response> =>
-    app.form('/admin/export', {}, { ...(await app.blog.signIn(by)), ...sameOrigin })
+    app.form('/admin/export', {}, { ...(await startSession(app.blog, by)), ...sameOrigin })
   const download = await requestExport('ann')
   expect(download.headers.get('content-disposition')).toMatch(
     /^attachment; filename="blog-[\d-]+\.zip"$/,
@@ -190,7 +195,7 @@ describe('the import page', () => {
 
 test('undoing an import lists the posts that remain and requires an administrator’s confirmation', async () => {
   const press = async (fields: Record<string, string>, by = 'ann'): Promise<Response> =>
-    app.form('/admin/import/next', fields, { ...(await app.blog.signIn(by)), ...sameOrigin })
+    app.form('/admin/import/next', fields, { ...(await startSession(app.blog, by)), ...sameOrigin })
   await app.blog.importLog.begin('blog.xml', app.clock.nowMs())
   const [, undo = ''] = /name="undo" value="(\w+)"/.exec(await page()) ?? []
   expect((await press({ undo }, 'edna')).status).toBe(403)

@@ -2,12 +2,17 @@
 
 import { beforeEach, expect, test } from 'vitest'
 
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 let app: TestApp
-beforeEach(() => {
+beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ana', 'admin')
+  await addAccount(app.blog, 'ana', 'admin')
 })
 
 /** @param languages - the `Accept-Language` header. */
@@ -45,7 +50,7 @@ test('an untranslated page declares its language as English', async () => {
 })
 
 test('validation errors are localised', async () => {
-  const headers = { ...(await app.blog.signIn('ana')), 'accept-language': 'de' }
+  const headers = { ...(await startSession(app.blog, 'ana')), 'accept-language': 'de' }
   const sameOrigin = { 'sec-fetch-site': 'same-origin', accept: 'application/json' }
   const fields = { title: 'x'.repeat(1_000), body: '', copy: '', do: 'draft' }
   const begun = await app.get('/admin/posts/new', headers)
@@ -59,14 +64,14 @@ test('validation errors are localised', async () => {
 test.each(['ana', ''])('the permission error for a post by “%s” is localised', async (author) => {
   const why = 'Это чужой текст; с ролью «автор» можно изменять только свои тексты.'
   const { post } = await app.blog.posts.create({ title: 'Hers', author }, { by: 'ana' })
-  app.blog.addAccount('ben', 'author')
-  const headers = { ...(await app.blog.signIn('ben')), 'accept-language': 'ru' }
+  await addAccount(app.blog, 'ben', 'author')
+  const headers = { ...(await startSession(app.blog, 'ben')), 'accept-language': 'ru' }
   expect(await (await app.get(`/admin/posts/${post.id}`, headers)).text()).toContain(why)
 })
 
 test('lists of details use the locale’s comma', async () => {
   await app.blog.tokens.create({ name: 'Backup', scope: 'read', expiresAt: null })
-  const headers = { ...(await app.blog.signIn('ana')), 'accept-language': 'ja' }
+  const headers = { ...(await startSession(app.blog, 'ana')), 'accept-language': 'ja' }
   const page = await (await app.get('/admin/tokens', headers)).text()
   expect(page).toMatch(/<small>\(作成：[^、]+、未使用\)<\/small>/)
 })
@@ -74,7 +79,7 @@ test('lists of details use the locale’s comma', async () => {
 test('an erasure accepts the localised confirmation word', async () => {
   const { post } = await app.blog.posts.create({ title: 'Reiher' }, { by: 'ana' })
   const sameOrigin = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
-  const headers = { ...(await app.blog.signIn('ana')), ...sameOrigin }
+  const headers = { ...(await startSession(app.blog, 'ana')), ...sameOrigin }
   const send = (sure: string): Promise<Response> =>
     app.form('/admin/erasing', { do: 'erase', kind: 'post', id: post.id, sure }, headers)
   expect(await (await send('ja')).text()).toContain('Tipp „löschen“')
@@ -84,7 +89,7 @@ test('an erasure accepts the localised confirmation word', async () => {
 
 test('a built-in content type gets its labels in the language of the user who adds it', async () => {
   const sameOrigin = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
-  const headers = { ...(await app.blog.signIn('ana')), ...sameOrigin }
+  const headers = { ...(await startSession(app.blog, 'ana')), ...sameOrigin }
   await app.form('/admin/kinds', { do: 'begin', kind: 'recipe' }, headers)
   const [recipe] = (await app.blog.settings()).kinds
   expect(recipe).toMatchObject({

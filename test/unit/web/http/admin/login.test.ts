@@ -3,9 +3,14 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { loginTries } from '../../../../../src/web/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { limits } from '../../../../../src/common/limits.ts'
-import { testPassword } from '../../../../support/watched-blog.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  testPassword,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const unavailable = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
@@ -23,9 +28,9 @@ function toCookieHeader(cookie: string | undefined): { readonly cookie: string }
 const sessionName = '__Host-ringpost_session'
 
 let app: TestApp
-beforeEach(() => {
+beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ana', 'admin')
+  await addAccount(app.blog, 'ana', 'admin')
 })
 
 const signIn = (
@@ -88,7 +93,7 @@ describe('signing in', () => {
       /^__Host-ringpost_session=[\w-]{43}; Max-Age=7776000; Path=\/; HttpOnly; Secure; SameSite=Lax$/,
     )
     app = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
-    app.blog.addAccount('ana', 'admin')
+    await addAccount(app.blog, 'ana', 'admin')
     expect(findSetCookie(await signIn(), 'ringpost_session')).toMatch(/SameSite=Lax$/)
   })
 
@@ -96,7 +101,7 @@ describe('signing in', () => {
     'sets and deletes Secure cookies for %j while the public URL is plain HTTP',
     async (headers) => {
       app = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
-      app.blog.addAccount('ana', 'admin')
+      await addAccount(app.blog, 'ana', 'admin')
       const plain = toCookieHeader(findSetCookie(await signIn(), 'ringpost_session'))
       expect((await app.get('/admin', { ...headers, ...plain })).status).toBe(200)
       const response = await signIn({}, { ...headers, ...plain })
@@ -118,7 +123,7 @@ describe('signing in', () => {
       const response = await signIn({ next })
       expect(response.headers.get('location')).toBe('/admin')
     }
-    const { cookie } = await app.blog.signIn('ana')
+    const { cookie } = await startSession(app.blog, 'ana')
     const known = await app.get('/admin/login?next=%2F%2Fevil.example', { cookie })
     expect(known.headers.get('location')).toBe('/admin')
   })
@@ -177,7 +182,7 @@ describe('signing in', () => {
 
   test('still works from another IP address or a known device after many failed guesses', async () => {
     app = openTestApp({ trustProxy: 1 })
-    app.blog.addAccount('ana', 'admin')
+    await addAccount(app.blog, 'ana', 'admin')
     const at = (address: string): Record<string, string> => ({ 'x-forwarded-for': address })
     const before = await signIn({}, at('10.0.0.1'))
     const device = toCookieHeader(findSetCookie(before, 'ringpost_known'))
@@ -188,7 +193,7 @@ describe('signing in', () => {
   })
 
   test('ignores a forged device cookie or one for another account', async () => {
-    app.blog.addAccount('ben', 'author')
+    await addAccount(app.blog, 'ben', 'author')
     const ben = toCookieHeader(findSetCookie(await signIn({ name: 'ben' }), 'ringpost_known'))
     for (let tries = 0; tries < loginTries; tries++) await signIn({ password: 'wrong' })
     const forged = { cookie: `ringpost_known=${'A'.repeat(22)}.${'A'.repeat(27)}` }
@@ -219,7 +224,10 @@ describe('signing in', () => {
   })
 
   test('redirects a user who is already signed in', async () => {
-    const response = await app.get('/admin/login?next=/admin/account', await app.blog.signIn('ana'))
+    const response = await app.get(
+      '/admin/login?next=/admin/account',
+      await startSession(app.blog, 'ana'),
+    )
     expect([response.status, response.headers.get('location')]).toEqual([303, '/admin/account'])
   })
 
@@ -231,7 +239,7 @@ describe('signing in', () => {
 
 describe('signing out', () => {
   test('revokes the session and deletes the cookie', async () => {
-    const session = await app.blog.signIn('ana')
+    const session = await startSession(app.blog, 'ana')
     const response = await app.form('/admin/logout', {}, { ...sameOrigin, ...session })
     expect(response.headers.get('location')).toBe('/admin/login?signed=out')
     expect(findSetCookie(response, sessionName)).toMatch(
@@ -242,7 +250,7 @@ describe('signing out', () => {
   })
 
   test('rejects GET and cross-site requests', async () => {
-    const session = await app.blog.signIn('ana')
+    const session = await startSession(app.blog, 'ana')
     expect((await app.get('/admin/logout', session)).status).toBe(405)
     for (const headers of [
       {},
@@ -255,7 +263,7 @@ describe('signing out', () => {
   })
 
   test('deletes the cookie and warns that the session remains when the store is unavailable', async () => {
-    const session = await app.blog.signIn('ana')
+    const session = await startSession(app.blog, 'ana')
     app.blog.riak.faults.fail({ call: 'put', type: 'tokens' }, unavailable)
     const response = await app.form('/admin/logout', {}, { ...sameOrigin, ...session })
     expect(response.headers.get('location')).toBe('/admin/login?signed=here')
@@ -265,7 +273,7 @@ describe('signing out', () => {
 
 describe('a session cookie with the legacy name', () => {
   test('stays valid, and is deleted on the next sign-in or sign-out', async () => {
-    const session = await app.blog.signIn('ana')
+    const session = await startSession(app.blog, 'ana')
     expect(session.cookie).toMatch(/^ringpost_session=/)
     expect((await app.get('/admin', session)).status).toBe(200)
     for (const response of [
@@ -283,7 +291,7 @@ describe('a session cookie with the legacy name', () => {
 describe('a public page', () => {
   test('links to the admin area for signed-in users without affecting the cached page', async () => {
     const shared = await (await app.get('/')).text()
-    const response = await app.get('/', await app.blog.signIn('ana'))
+    const response = await app.get('/', await startSession(app.blog, 'ana'))
     expect(response.headers.get('cache-control')).toBe('private, no-store')
     const html = await response.text()
     expect(html).toContain('<a href="/admin">Ana</a>')
@@ -293,7 +301,7 @@ describe('a public page', () => {
   })
 
   test('still renders when the session is invalid or cannot be read', async () => {
-    const session = await app.blog.signIn('ana')
+    const session = await startSession(app.blog, 'ana')
     app.blog.riak.faults.fail({ call: 'get', type: 'tokens' }, unavailable)
     const response = await app.get('/', session)
     expect(response.status).toBe(200)

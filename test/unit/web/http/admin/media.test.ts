@@ -4,15 +4,20 @@ import { mediaPageFiles } from '../../../../../src/web/http/admin/media/media.ts
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { gif, png } from '../../../../support/files.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 let app: TestApp
 let session: { readonly cookie: string }
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ann', 'author')
-  session = await app.blog.signIn('ann')
+  await addAccount(app.blog, 'ann', 'author')
+  session = await startSession(app.blog, 'ann')
 })
 
 function send(

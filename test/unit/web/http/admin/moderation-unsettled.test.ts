@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const path = '/admin/comments'
 
 async function renderQueue(app: TestApp): Promise<string> {
-  app.blog.addAccount('eve', 'editor')
-  const { cookie } = await app.blog.signIn('eve')
+  await addAccount(app.blog, 'eve', 'editor')
+  const { cookie } = await startSession(app.blog, 'eve')
   const response = await app.get(path, { cookie })
   expect(response.status).toBe(200)
   const html = await response.text()

@@ -8,7 +8,12 @@ import type { CommentStatus, PostView } from '../../../../../src/store/blog/blog
 import { corruptObject } from '../../../../support/corrupt-object.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const path = '/admin/comments'
@@ -19,9 +24,9 @@ let post: PostView
 
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('eve', 'editor')
-  app.blog.addAccount('walt', 'author')
-  cookie = (await app.blog.signIn('eve')).cookie
+  await addAccount(app.blog, 'eve', 'editor')
+  await addAccount(app.blog, 'walt', 'author')
+  cookie = (await startSession(app.blog, 'eve')).cookie
   const created = await app.blog.posts.create(
     { title: 'A talk', status: 'published' },
     { by: 'eve' },
@@ -306,7 +311,7 @@ describe('moderation request checks', () => {
     const id = await add('one')
     const form = sentForm(await show(), 'class="queue"', { tick: ['yes'] })
     form.append('all', 'approved')
-    const walt = (await app.blog.signIn('walt')).cookie
+    const walt = (await startSession(app.blog, 'walt')).cookie
     const page = await app.get(path, { cookie: walt })
     expect(page.status).toBe(403)
     expect(await page.text()).not.toContain('by one')

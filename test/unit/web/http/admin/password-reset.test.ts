@@ -2,8 +2,13 @@ import { beforeEach, expect, test } from 'vitest'
 
 import { changeProfile } from '../../../../support/change-account.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
-import { testPassword } from '../../../../support/watched-blog.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  testPassword,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const password = 'another good password'
@@ -12,14 +17,14 @@ const eventually = <T>(poll: () => T) => expect.poll(poll, { timeout: 30_000 })
 
 let app: TestApp
 let emails: { readonly to: string; readonly text: string }[]
-beforeEach(() => {
+beforeEach(async () => {
   emails = []
   app = openTestApp({
     trustProxy: 1,
     sendEmail: ({ text }, to) => Promise.resolve(void emails.push({ to, text })),
   })
-  app.blog.addAccount('ana', 'admin')
-  app.blog.addAccount('bob', 'author')
+  await addAccount(app.blog, 'ana', 'admin')
+  await addAccount(app.blog, 'bob', 'author')
 })
 
 const requestReset = (name: string, headers: Record<string, string> = {}) =>
@@ -39,7 +44,7 @@ const reset = (key: string, path = '/admin/reset') =>
 test.each(['Ana', 'ANA@example.org'])(
   'the reset link for %s works once and revokes other sessions',
   async (name) => {
-    const session = await app.blog.signIn('ana')
+    const session = await startSession(app.blog, 'ana')
     const key = await mailedKey(name)
     expect(emails.map(({ to }) => to)).toEqual(['ana@example.org'])
     for (const path of ['/admin/forgotten', `/admin/reset?key=${key}`]) {
@@ -91,7 +96,7 @@ test('password resets are limited to five requests per IP address and three emai
 })
 
 test('changing the email address requires the password, but changing the display name does not', async () => {
-  const session = { ...sameOrigin, ...(await app.blog.signIn('ana')) }
+  const session = { ...sameOrigin, ...(await startSession(app.blog, 'ana')) }
   const save = async (email: string, current: string) =>
     (await app.form('/admin/account', { displayName: 'Anna', email, current }, session)).status
   expect(await save('ana@example.org', '')).toBe(303)
@@ -108,7 +113,7 @@ test('without email, the reset page shows the CLI command instead of a form', as
 })
 
 test('the dashboard asks for an email address if the account has none', async () => {
-  const session = await app.blog.signIn('ana')
+  const session = await startSession(app.blog, 'ana')
   const dashboard = async () => (await app.get('/admin', session)).text()
   expect(await dashboard()).not.toContain('Add an email address')
   await changeProfile(app.blog, 'ana', { email: '' })

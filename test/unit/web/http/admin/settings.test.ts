@@ -4,7 +4,12 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import { defaultColophon } from '../../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 
@@ -17,9 +22,9 @@ describe('the settings page', () => {
   let headers: Record<string, string>
   beforeEach(async () => {
     app = openTestApp()
-    app.blog.addAccount('ana', 'admin')
-    app.blog.addAccount('eve', 'editor')
-    headers = { ...sameOrigin, ...(await app.blog.signIn('ana')) }
+    await addAccount(app.blog, 'ana', 'admin')
+    await addAccount(app.blog, 'eve', 'editor')
+    headers = { ...sameOrigin, ...(await startSession(app.blog, 'ana')) }
   })
   const open = async (): Promise<Record<string, string>> => {
     const html = await (await app.get('/admin/settings', headers)).text()
@@ -139,7 +144,7 @@ describe('the settings page', () => {
 
   test('rejects non-administrators and cross-site requests', async () => {
     const fields = await open()
-    const editor = { ...sameOrigin, ...(await app.blog.signIn('eve')) }
+    const editor = { ...sameOrigin, ...(await startSession(app.blog, 'eve')) }
     expect((await app.get('/admin/settings', editor)).status).toBe(403)
     expect((await app.form('/admin/settings', { ...fields, title: 'E' }, editor)).status).toBe(403)
     const foreign = { ...headers, 'sec-fetch-site': 'cross-site' }

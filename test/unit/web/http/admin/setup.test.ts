@@ -4,7 +4,7 @@ import { openSetup, setupLinkMs } from '../../../../../src/assembly/startup/firs
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { addAccount, openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin', origin: 'null' }
@@ -137,7 +137,7 @@ describe('the setup link', () => {
   })
 
   test('becomes invalid once an account is created with the CLI', async () => {
-    app.blog.addAccount('ana', 'author')
+    await addAccount(app.blog, 'ana', 'author')
     expect((await show()).status).toBe(410)
     expect((await send()).status).toBe(410)
     expect(await app.blog.authors.list()).toHaveLength(1)

@@ -1,15 +1,20 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 let app: TestApp
 let session: { readonly cookie: string }
 
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  session = await app.blog.signIn('ann')
+  await addAccount(app.blog, 'ann', 'admin')
+  session = await startSession(app.blog, 'ann')
 })
 
 const send = (fields: Record<string, string>): Promise<Response> =>
@@ -39,8 +44,8 @@ describe('the sites page', () => {
 
   test('defaults to the primary site’s scheme', async () => {
     app = openTestApp({ publicUrl: 'http://blog.localhost:3000' })
-    app.blog.addAccount('ann', 'admin')
-    session = await app.blog.signIn('ann')
+    await addAccount(app.blog, 'ann', 'admin')
+    session = await startSession(app.blog, 'ann')
     const added = await send({ do: 'add', name: 'garden', url: 'garden.localhost:3000' })
     expect(await added.text()).toContain('garden will be available at http://garden.localhost:3000')
   })

@@ -2,7 +2,13 @@ import { beforeEach, expect, test } from 'vitest'
 
 import { createFakeReceiver, type FakeReceiver } from '../../../../support/fake-receiver.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  adminToken,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 
 const path = '/admin/webhooks'
@@ -10,19 +16,18 @@ const url = 'https://receiver.example/hook'
 let app: TestApp
 let receiver: FakeReceiver
 
-beforeEach(() => {
+beforeEach(async () => {
   receiver = createFakeReceiver()
   app = openTestApp({ webhookClient: receiver })
-  app.blog.addToken('A', 'admin')
-  app.blog.addAccount('ann', 'admin')
-  app.blog.addAccount('ed', 'editor')
+  await addAccount(app.blog, 'ann', 'admin')
+  await addAccount(app.blog, 'ed', 'editor')
 })
 
 const create = (body: object, headers = {}) =>
-  app.send('POST', '/api/webhooks', body, { token: 'A', headers })
+  app.send('POST', '/api/webhooks', body, { token: adminToken, headers })
 
 test('the admin page creates a webhook once, shows a failed test, and deletes it', async () => {
-  const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+  const headers = { ...(await startSession(app.blog, 'ann')), 'sec-fetch-site': 'same-origin' }
   const form = sentForm(await (await app.get(path, headers)).text(), path)
   form.set('url', url)
   await app.form(path, form, headers)
@@ -46,7 +51,7 @@ test('the admin page creates a webhook once, shows a failed test, and deletes it
 })
 
 test('only administrators can access webhooks', async () => {
-  expect((await app.get(path, await app.blog.signIn('ed'))).status).toBe(403)
+  expect((await app.get(path, await startSession(app.blog, 'ed'))).status).toBe(403)
   for (const request of [
     'GET ',
     'POST ',
@@ -77,7 +82,9 @@ test('a repeated request returns the same webhook, but never revives a deleted o
   const first = (await (await create({ url }, key)).json()) as { id: string }
   expect(await (await create({ url }, key)).json()).toEqual(first)
   expect((await create({ url: `${url}2` }, key)).status).toBe(422)
-  const list = await (await app.send('GET', '/api/webhooks', undefined, { token: 'A' })).text()
+  const list = await (
+    await app.send('GET', '/api/webhooks', undefined, { token: adminToken })
+  ).text()
   expect([list.includes(first.id), list.includes('whsec_')]).toEqual([true, false])
   await app.blog.webhooks.delete(first.id)
   expect((await create({ url }, key)).status).toBe(422)
@@ -89,7 +96,7 @@ test('a site can have at most 20 webhooks', async () => {
 })
 
 test('"Rebuild a site" subscribes only to site.changed, and a 410 response is explained', async () => {
-  const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+  const headers = { ...(await startSession(app.blog, 'ann')), 'sec-fetch-site': 'same-origin' }
   const form = sentForm(await (await app.get(path, headers)).text(), path)
   form.set('url', url)
   form.set('rebuild', 'on')
@@ -102,7 +109,7 @@ test('"Rebuild a site" subscribes only to site.changed, and a 410 response is ex
 })
 
 test('the admin preselects skipping repeats, and a form without that field keeps them', async () => {
-  const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+  const headers = { ...(await startSession(app.blog, 'ann')), 'sec-fetch-site': 'same-origin' }
   const form = sentForm(await (await app.get(path, headers)).text(), path)
   form.set('url', url)
   expect(await (await app.form(path, form, headers)).text()).toContain('Skips repeated events')

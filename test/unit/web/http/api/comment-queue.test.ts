@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { openTestApp, readToken, type TestApp } from '../../../../support/test-app.ts'
 
 describe('the moderation queue over the API', () => {
   let app: TestApp
@@ -41,7 +41,9 @@ describe('the moderation queue over the API', () => {
 
   test('requires the write scope', async () => {
     expect((await app.send('GET', '/api/comments', undefined, { token: '' })).status).toBe(401)
-    expect((await app.send('GET', '/api/comments', undefined, { token: 'R' })).status).toBe(403)
+    expect((await app.send('GET', '/api/comments', undefined, { token: readToken })).status).toBe(
+      403,
+    )
   })
 
   test.each(['status=waiting', 'status=constructor', 'status=', 'limit=0', 'cursor='])(

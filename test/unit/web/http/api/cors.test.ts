@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { scriptedCheck } from '../../../../support/spam-checks.ts'
-import { openTestApp } from '../../../../support/test-app.ts'
+import { addAccount, adminToken, openTestApp, startSession } from '../../../../support/test-app.ts'
 
 const origin = 'https://www.example.org'
 const comment = { author: 'Ada', body: 'Hello' }
@@ -10,9 +10,8 @@ const allowedOrigin = ({ headers }: Response) => headers.get('access-control-all
 
 async function openBlog(origins = [origin], options?: Parameters<typeof openTestApp>[0]) {
   const app = openTestApp(options)
-  app.blog.addToken('A', 'admin')
   const setOrigins = (commentOrigins: string[]) =>
-    app.send('PATCH', '/api/settings', { commentOrigins }, { token: 'A' })
+    app.send('PATCH', '/api/settings', { commentOrigins }, { token: adminToken })
   await setOrigins(origins)
   const { post } = await app.blog.posts.create(
     { title: 'Hi', body: '', status: 'published' },
@@ -103,8 +102,8 @@ describe('commentOrigins', () => {
 
   test('a settings form that was opened before a removal does not restore the origin', async () => {
     const { app, setOrigins } = await openBlog()
-    app.blog.addAccount('ed', 'admin')
-    const session = { ...(await app.blog.signIn('ed')), 'sec-fetch-site': 'same-origin' }
+    await addAccount(app.blog, 'ed', 'admin')
+    const session = { ...(await startSession(app.blog, 'ed')), 'sec-fetch-site': 'same-origin' }
     const html = await (await app.get('/admin/settings', session)).text()
     const seenOrigins = /name="seenOrigins" value="([^"]*)"/.exec(html)![1]!
     await setOrigins([])

@@ -16,7 +16,7 @@ import { commentBurstMax } from '../../../../../src/web/http/request/sender.ts'
 import { searchOn } from '../../../../support/open-search.ts'
 import { freshFolder, until } from '../../../../support/program.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { openTestApp, testSecret } from '../../../../support/test-app.ts'
+import { openTestApp, readToken, testSecret } from '../../../../support/test-app.ts'
 
 const example = resolve('examples/front-end')
 const blogUrl = 'https://blog.example/blog'
@@ -40,7 +40,7 @@ function openSite() {
   onTestFinished(() => search?.stop())
   const site = createSite(
     createApi(blogUrl, async (request) => app.fetch(request)),
-    'R',
+    readToken,
   )
   async function visit(path: string, form?: URLSearchParams, ip = '192.0.2.1') {
     const headers = { 'sec-fetch-site': 'same-origin' }
@@ -185,7 +185,7 @@ test('the front end relays comments, and keeps the text of one that fails', asyn
 
   const log = vi.spyOn(console, 'error').mockReturnValue()
   onTestFinished(() => log.mockRestore())
-  app.blog.failure = new OperationError('BLOG_UNSETTLED', 'some nodes are unreachable')
+  app.blog.riak.faults.fail({}, new OperationError('BLOG_UNSETTLED', 'some nodes are unreachable'))
   expect(await send('192.0.2.2')).toMatchObject(page(503, 'Fair winds'))
   expect(await visit('/posts/other')).toMatchObject(page(503, 'temporarily unavailable'))
 })

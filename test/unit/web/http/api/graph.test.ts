@@ -65,6 +65,9 @@ test('a graph traversal reports unfinished nodes and hides unpublished posts', a
   expect((await get(`/api/graph?from=post:${ids.get('secret')}`)).status).toBe(404)
   expect((await get('/api/graph?from=post:nowhere')).status).toBe(404)
   expect((await get('/api/graph?from=post:a&depth=9')).status).toBe(400)
-  blog.failing.set('relations.page', new OperationError('BLOG_UNSETTLED', 'nodes are away'))
+  blog.riak.faults.fail(
+    { type: 'indexes', key: (key) => key.startsWith('in/') },
+    new OperationError('BLOG_UNSETTLED', 'nodes are away'),
+  )
   expect((await traverse('from=post:a&direction=in')).unfinished).toEqual([`post:${ids.get('a')}`])
 })

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest'
 
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  adminToken,
+  openTestApp,
+  startSession,
+  writeToken,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 
 /** Advances the virtual clock until the request is handled. */
@@ -11,11 +18,10 @@ async function complete(app: TestApp, request: Promise<Response>): Promise<Respo
 
 test('POST /api/index/verify starts one job, whose result is at the Location URL', async () => {
   const app = openTestApp()
-  app.blog.addToken('A', 'admin')
   await app.blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' })
-  const send = (method: string, name: string, token = 'A') =>
+  const send = (method: string, name: string, token = adminToken) =>
     complete(app, app.send(method, `/api/index/${name}`, undefined, { token }))
-  expect((await send('POST', 'rebuild', 'W')).status).toBe(403)
+  expect((await send('POST', 'rebuild', writeToken)).status).toBe(403)
   expect((await send('GET', 'job')).status).toBe(404)
   const [started, rejected] = await Promise.all([send('POST', 'verify'), send('POST', 'rebuild')])
   expect([started.status, rejected.status]).toEqual([202, 409])
@@ -31,8 +37,8 @@ test('POST /api/index/verify starts one job, whose result is at the Location URL
 
 test('the cluster page starts a rebuild and shows its result', async () => {
   const app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+  await addAccount(app.blog, 'ann', 'admin')
+  const headers = { ...(await startSession(app.blog, 'ann')), 'sec-fetch-site': 'same-origin' }
   expect((await app.form('/admin/cluster', { do: 'other' }, headers)).status).toBe(400)
   expect((await complete(app, app.form('/admin/cluster', { do: 'rebuild' }, headers))).status).toBe(
     303,

@@ -4,14 +4,20 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import { systemActors } from '../../../../../src/common/blog/reserved-names.ts'
 import type { ExportRecord } from '../../../../../src/store/blog/blog.ts'
 import { png } from '../../../../support/files.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  writeToken,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 
 let app: TestApp
 let file: { hash: string; url: string }
 
 async function upload(key: string, name = 'dot.png'): Promise<Response> {
-  const headers = { authorization: 'Bearer W', 'idempotency-key': key }
+  const headers = { authorization: `Bearer ${writeToken}`, 'idempotency-key': key }
   const request = { method: 'POST', headers, body: png as BodyInit }
   return app.fetch(new Request(`https://blog.example/api/media?name=${name}`, request))
 }
@@ -129,8 +135,8 @@ describe('GET /api/media/{name}/usage', () => {
 
 describe('/admin/media/delete', () => {
   async function signInAs(role: 'author' | 'editor') {
-    app.blog.addAccount('ann', role)
-    const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+    await addAccount(app.blog, 'ann', role)
+    const headers = { ...(await startSession(app.blog, 'ann')), 'sec-fetch-site': 'same-origin' }
     return {
       read: async (path = `/admin/media/delete?file=${file.hash}`) =>
         (await app.get(path, headers)).text(),
@@ -151,7 +157,10 @@ describe('/admin/media/delete', () => {
 
   test('does not call a file unused when the posts cannot be checked', async () => {
     const { read } = await signInAs('editor')
-    app.blog.failing.set('media.usage', new OperationError('BLOG_TIMEOUT', 'timed out'))
+    app.blog.riak.faults.fail(
+      { call: 'queryIndex', type: 'posts' },
+      new OperationError('BLOG_TIMEOUT', 'timed out'),
+    )
     expect(await read()).toContain('Some posts could not be checked.')
     expect(await read()).not.toContain('No post uses')
   })

@@ -5,7 +5,7 @@ import { toShortHash } from '../../../../../buckets/media/urls.ts'
 import { uploadsHeldBytesMax } from '../../../../../src/web/http/files/uploads.ts'
 import { limits } from '../../../../../src/common/limits.ts'
 import { gif, hostileFiles, png } from '../../../../support/files.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { openTestApp, readToken, writeToken, type TestApp } from '../../../../support/test-app.ts'
 
 interface FileJson {
   readonly url: string
@@ -17,7 +17,7 @@ beforeEach(() => {
   app = openTestApp()
 })
 
-const token = { authorization: 'Bearer W' }
+const token = { authorization: `Bearer ${writeToken}` }
 
 function upload(body: FormData | Uint8Array, path = '/api/media', headers = {}): Promise<Response> {
   const request = { method: 'POST', headers: { ...token, ...headers }, body: body as BodyInit }
@@ -91,7 +91,7 @@ describe('POST /api/media', () => {
       )
     for (const [headers, status] of [
       [{}, 401],
-      [{ authorization: 'Bearer R' }, 403],
+      [{ authorization: `Bearer ${readToken}` }, 403],
     ] as const) {
       const response = await app.fetch(
         new Request('https://blog.example/api/media', {
@@ -127,7 +127,7 @@ describe('POST /api/media', () => {
       400,
       'BLOG_BAD_FORM',
     ])
-    expect(app.blog.calls.get('media.put')).toBeUndefined()
+    expect(app.blog.riak.counts()).toMatchObject({ put: 0 })
   })
 
   test('rejects an oversized upload by Content-Length, or else at the size limit', async () => {
@@ -209,7 +209,9 @@ describe('GET /api/media', () => {
     await upload(buildForm(['a.png', png]))
     await upload(buildForm(['b.gif', gif]))
     const read = async (query: string): Promise<{ media: FileJson[]; next: string | null }> =>
-      (await (await app.get(`/api/media${query}`, { authorization: 'Bearer R' })).json()) as never
+      (await (
+        await app.get(`/api/media${query}`, { authorization: `Bearer ${readToken}` })
+      ).json()) as never
     const first = await read('?limit=1')
     expect(first.media.map(({ name }) => name)).toEqual(['b.gif'])
     expect((await read(`?limit=1&cursor=${first.next}`)).media.map(({ name }) => name)).toEqual([

@@ -5,6 +5,7 @@ import { adminListField } from '../../../../../buckets/posts/bucket.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { lost } from '../../../../support/intercept-riak.ts'
+import { variants } from '../../../../support/rounds.ts'
 import { day, openQueryBlog } from '../../../../support/query-blog.ts'
 
 const slugs = 'a b c d e f g h'.split(' ')
@@ -30,7 +31,7 @@ test.each<[string, PostInput, number?]>([
 ])('?%s returns each post once while dates are edited', async (query, fields, firstDay = 10) => {
   const { walk, edit, ids } = await openFilledBlog(fields, firstDay)
   const random = seededRandom(7)
-  for (const limit of [1, 2, 3]) {
+  for (const limit of variants(1, [2, 1, 3])) {
     const seen = await walk(`${query}&fields=slug&limit=${limit}`, async (page) => {
       expect(page.posts.length).toBeLessThanOrEqual(limit)
       for (let n = 0; n < limit; n++) {

@@ -1,11 +1,17 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 
-import { OperationError, ProvisionalAbsenceError } from '../../../../../src/common/errors.ts'
+import { ProvisionalAbsenceError } from '../../../../../src/common/errors.ts'
 import { dayMs } from '../../../../../src/common/time/time-zone.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { previewLink, previewLinkDays } from '../../../../../src/web/http/pages/preview-link.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'
-import { openTestApp, testSecret, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  testSecret,
+  writeToken,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 let app: TestApp
 let log: ReturnType<typeof recordingLog>
@@ -27,7 +33,7 @@ function declare(...names: readonly string[]) {
 beforeEach(async () => {
   log = recordingLog()
   app = openTestApp({ log })
-  app.blog.addAccount('ed', 'editor')
+  await addAccount(app.blog, 'ed', 'editor')
   const { post } = await app.blog.posts.create({ title: 'Draft', body: '*Soon*' }, { by: 'ed' })
   const issuer = (await app.blog.authors.read('ed'))!
   id = post.id
@@ -63,7 +69,7 @@ test('a preview has the autosaved changes', async () => {
   })
 })
 
-test.each([{}, { authorization: 'Bearer W' }])(
+test.each([{}, { authorization: `Bearer ${writeToken}` }])(
   'a preview has no hidden text, undeclared field or slug (headers %j)',
   async (headers) => {
     await declare('place', 'phone')
@@ -111,7 +117,13 @@ test.each<[string, number, () => unknown]>([
     () => vi.spyOn(app.blog.authors, 'read').mockResolvedValue(undefined),
   ],
   ['deletion', 410, () => save({ status: 'deleted' })],
-  ['an outage', 503, () => (app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'down'))],
+  [
+    'an outage',
+    503,
+    () => {
+      app.blog.riak.setHealth(0, 1)
+    },
+  ],
   [
     'the loss of the post’s replicas',
     503,

@@ -7,7 +7,7 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import { honeypotName } from '../../../../../src/web/http/comments/comment-form.tsx'
 import { commentBurstMax } from '../../../../../src/web/http/request/sender.ts'
 import { scriptedCheck, type ScriptedCheck } from '../../../../support/spam-checks.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { openTestApp, readToken, writeToken, type TestApp } from '../../../../support/test-app.ts'
 
 const origin = 'https://www.example.org'
 const ip = '192.0.2.7'
@@ -19,7 +19,7 @@ let check: ScriptedCheck
 let postId: string
 let count: number
 
-const comment = (body: object, token = 'W', headers = {}) =>
+const comment = (body: object, token = writeToken, headers = {}) =>
   app.send(
     'POST',
     `/api/posts/${postId}/comments`,
@@ -48,7 +48,7 @@ describe.each([
 ])('a relayed %s', (_, send, burst, formPath, form) => {
   test('shares the rate limit of its visitor’s network with the form, not that of the relay', async () => {
     const relay = { 'x-forwarded-for': '198.51.100.1' }
-    const relayFor = (address: string) => send({ visitor: { ip: address } }, 'W', relay)
+    const relayFor = (address: string) => send({ visitor: { ip: address } }, writeToken, relay)
     for (let n = 1; n < burst; n++) expect((await relayFor(`2001:db8::${n}`)).ok).toBe(true)
     const submit = () => app.form(formPath, form, { 'x-forwarded-for': '2001:db8::a' })
     expect((await submit()).status).toBeLessThan(400)
@@ -61,13 +61,13 @@ describe.each([
   test('needs a token, for which the read scope suffices', async () => {
     expect((await send({ visitor: { ip } }, '')).status).toBe(401)
     expect([check.asked, await readSubscriber()]).toEqual([[], undefined])
-    expect((await send({ visitor: { ip } }, 'R')).ok).toBe(true)
+    expect((await send({ visitor: { ip } }, readToken)).ok).toBe(true)
   })
 
   test.each([null, {}, { ip: '' }, { ip: `${ip}:80` }, { ip: `${ip}, ${ip}` }, { ip, agent: 'x' }])(
     'is rejected with the visitor %j',
     async (visitor) => {
-      expect((await send({ visitor }, 'W')).status).toBe(422)
+      expect((await send({ visitor }, writeToken)).status).toBe(422)
     },
   )
 })
@@ -108,7 +108,7 @@ describe('a comment that is relayed with a write token', () => {
   })
 
   test('is stored once if it is retried with its key', async () => {
-    const send = () => comment({ visitor, body: 'Once' }, 'W', { 'idempotency-key': 'a' })
+    const send = () => comment({ visitor, body: 'Once' }, writeToken, { 'idempotency-key': 'a' })
     expect(await (await send()).json()).toEqual(await (await send()).json())
     expect((await app.blog.comments.ofPost(postId, { limit: 9 })).comments).toHaveLength(1)
   })
@@ -152,7 +152,7 @@ describe('a sign-up through the API', () => {
   test('waits for confirmation, and stores nothing if the honeypot is filled', async () => {
     expect((await signUp({ [honeypotName]: 'x' })).status).toBe(202)
     expect(await readSubscriber()).toBeUndefined()
-    await signUp({ [honeypotName]: '' }, 'W')
+    await signUp({ [honeypotName]: '' }, writeToken)
     expect(await readSubscriber()).toMatchObject({ state: 'unconfirmed' })
   })
 

@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest'
 
-import { openTestApp } from '../../../../support/test-app.ts'
+import { adminToken, openTestApp, writeToken } from '../../../../support/test-app.ts'
 
 const input = { title: 'Hello', body: 'Original', status: 'published' }
 const nested = (depth: number): string => `${'['.repeat(depth)}1${']'.repeat(depth)}`
 
 async function openApp() {
   const app = openTestApp()
-  app.blog.addToken('A', 'admin')
   const send = async (method: string, path: string, body?: unknown) => {
-    const options = { token: 'A', headers: { 'if-match': '*' } }
+    const options = { token: adminToken, headers: { 'if-match': '*' } }
     const response = await app.send(method, `/api${path}`, body, options)
     return { ...((await response.json()) as Record<string, unknown>), status: response.status }
   }
@@ -104,7 +103,7 @@ test('an upload with an empty ?name= keeps the name in its form', async () => {
   const { app } = await openApp()
   const body = new FormData()
   body.set('file', new File(['%PDF-1.4\n'], 'a.pdf'))
-  const request = { method: 'POST', headers: { authorization: 'Bearer W' }, body }
+  const request = { method: 'POST', headers: { authorization: `Bearer ${writeToken}` }, body }
   const response = await app.fetch(new Request('https://blog.example/api/media?name=', request))
   expect(await response.json()).toMatchObject({ name: 'a.pdf' })
 })
@@ -113,7 +112,7 @@ test('an upload applies ?name=, and rejects other fields', async () => {
   const { app } = await openApp()
   const body = new FormData()
   body.set('file', new File(['%PDF-1.4\n'], 'a.pdf'))
-  const headers = { authorization: 'Bearer W' }
+  const headers = { authorization: `Bearer ${writeToken}` }
   const upload = async (): Promise<unknown> => {
     const url = 'https://blog.example/api/media?name=b.pdf'
     return (await app.fetch(new Request(url, { method: 'POST', headers, body }))).json()

@@ -1,11 +1,10 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { adminToken, openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 let app: TestApp
 beforeEach(() => {
   app = openTestApp({ sendsMail: true })
-  app.blog.addToken('A', 'admin')
 })
 
 interface Result {
@@ -16,7 +15,7 @@ interface Result {
 }
 
 async function call(method: string, path: string, body?: object): Promise<Result> {
-  const response = await app.send(method, `/api/subscribers${path}`, body, { token: 'A' })
+  const response = await app.send(method, `/api/subscribers${path}`, body, { token: adminToken })
   return { ...(JSON.parse((await response.text()) || '{}') as Result), status: response.status }
 }
 

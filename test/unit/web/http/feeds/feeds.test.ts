@@ -118,7 +118,7 @@ describe('Atom', () => {
   test('feeds declare the site language', async () => {
     const freshApp = openTestApp()
     await fillSampleBlog(freshApp.blog)
-    freshApp.blog.site_settings = { ...freshApp.blog.site_settings, language: 'pt-BR' }
+    await freshApp.blog.changeSettings({ language: 'pt-BR' }, 'ann')
     expect(await (await freshApp.get('/feed.atom')).text()).toContain(' xml:lang="pt-BR">')
     expect(await (await freshApp.get('/feed.rss')).text()).toContain('<language>pt-BR</language>')
     expect(await (await freshApp.get('/feed.json')).json()).toMatchObject({ language: 'pt-BR' })

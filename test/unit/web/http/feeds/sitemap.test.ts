@@ -2,6 +2,8 @@
 
 import { describe, expect, test, vi } from 'vitest'
 import { limits } from '../../../../../src/common/limits.ts'
+import { overrideLimits } from '../../../../support/limits.ts'
+import { rounds } from '../../../../support/rounds.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 const origin = 'https://blog.example'
@@ -61,11 +63,12 @@ describe('the sitemap', () => {
   })
 
   test('lists every static page and listing page, without dead links', async () => {
+    overrideLimits({ apiLimitMax: 10, listingPosts: 6 })
     const app = openTestApp()
     const write = (title: string, more: object): Promise<unknown> =>
       app.blog.posts.create({ title, body: 'Text.', status: 'published', ...more }, { by: 'ann' })
     const publishedAt = '2019-04-05T00:00:00Z'
-    for (let n = 0; n < 230; n++) await write(`Page ${n}`, { slug: `page-${n}`, kind: 'page' })
+    for (let n = 0; n < 23; n++) await write(`Page ${n}`, { slug: `page-${n}`, kind: 'page' })
     await write('Hidden', { slug: 'hidden', kind: 'page', status: 'draft' })
     await write('Later', { slug: 'later', kind: 'page', publishedAt: '2999-01-01T00:00:00Z' })
     const posts = limits.listingPosts * 2 + 1
@@ -76,7 +79,7 @@ describe('the sitemap', () => {
     expect(new Set(all).size).toBe(all.length)
     const last = Math.ceil(posts / limits.homePosts)
     const wanted = [
-      ...Array.from({ length: 230 }, (_, n) => `/pages/page-${n}`),
+      ...Array.from({ length: 23 }, (_, n) => `/pages/page-${n}`),
       ...Array.from({ length: posts }, (_, n) => `/posts/post-${n}`),
       ...['/tags/birds', '/tags/birds?page=2', '/tags/birds?page=3'],
       ...['/archive/2019', '/archive/2019/04', '/archive/2019/04?page=3', `/?page=${last}`],
@@ -134,8 +137,9 @@ describe('the sitemap', () => {
 
   test('splits a large year into several files without gaps or duplicates', async () => {
     const app = openTestApp()
+    const large = rounds(50_010, 120_010)
     const months = [
-      { month: '2021-03', count: 120_010 },
+      { month: '2021-03', count: large },
       { month: '2021-02', count: 7 },
       { month: '2020-12', count: 1 },
     ]
@@ -163,17 +167,17 @@ describe('the sitemap', () => {
     expect(Math.max(...files.map((each) => each.length))).toBeLessThanOrEqual(50_000)
     const posts = files.flat().filter((path) => path.startsWith('/posts/'))
     expect(new Set(posts).size).toBe(posts.length)
-    expect(posts).toHaveLength(120_010 + 7 + 1 + 3 * more)
+    expect(posts).toHaveLength(large + 7 + 1 + 3 * more)
     expect((await app.get('/sitemap-2021-9.xml')).status).toBe(404)
     expect((await app.get('/sitemap-site-2.xml')).status).toBe(404)
   })
 
   test('is split if there are too many tags', async () => {
     const app = openTestApp()
-    const tags = Array.from({ length: 100_001 }, (_, n) => `t${n}`)
+    const tags = Array.from({ length: rounds(50_001, 100_001) }, (_, n) => `t${n}`)
     app.blog.listings.tags = async () => tags.map((tag) => ({ tag, name: tag, count: 1 }))
     const files = await readAllUrls(app)
-    expect(files.map((each) => each.length <= 50_000)).toEqual([true, true, true])
+    expect(files.map((each) => each.length <= 50_000)).toEqual(Array(rounds(2, 3)).fill(true))
     const all = new Set(files.flat())
     expect(tags.filter((tag) => !all.has(`/tags/${tag}`))).toEqual([])
   })

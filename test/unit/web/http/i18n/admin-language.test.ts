@@ -1,6 +1,7 @@
 /** The admin interface contains no untranslated English. */
 
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 
 import { commonLanguages } from '../../../../../src/common/validation/languages.ts'
 import { listTimeZones } from '../../../../../src/common/time/time-zone.ts'
@@ -38,8 +39,11 @@ const names = [
 ]
 const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones(), ...encodings]
 
-test('no admin page contains hard-coded English', async () => {
+test('no admin page contains hard-coded English, or uses AsyncLocalStorage, which would hide its locale', async () => {
+  const run = vi.spyOn(AsyncLocalStorage.prototype, 'run')
+  onTestFinished(() => run.mockRestore())
   const pages = new Map([...(await renderAdminStates('ja')), ...(await renderAdminSections('ja'))])
+  expect(run).not.toHaveBeenCalled()
   const english = [...pages].filter(([, page]) => page.includes('<html lang="en"'))
   expect(english.map(([name]) => name)).toEqual([])
   const known = new Set([

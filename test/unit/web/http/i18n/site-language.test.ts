@@ -4,7 +4,6 @@ import { expect, test } from 'vitest'
 
 import { loadCatalogue } from '../../../../../src/web/http/i18n/messages.ts'
 import { findLatinText, latinWords } from '../../../../support/latin-texts.ts'
-import { overrideLimits } from '../../../../support/limits.ts'
 import { renderPublicStates } from '../../../../support/reader-states.ts'
 import { openTestApp } from '../../../../support/test-app.ts'
 
@@ -14,13 +13,13 @@ const names =
 
 test('a 404 as the first response after startup uses the site language', async () => {
   const { blog, get } = openTestApp()
-  blog.site_settings = { ...blog.site_settings, title: 'Notizen', language: 'de' }
+  await blog.changeSettings({ title: 'Notizen', language: 'de' }, 'ann')
   expect(await (await get('/nowhere')).text()).toContain('<title>Nicht gefunden : Notizen</title>')
 })
 
 test('a date at the start of a line is capitalised', async () => {
   const { blog, get } = openTestApp()
-  blog.site_settings = { ...blog.site_settings, language: 'fr' }
+  await blog.changeSettings({ language: 'fr' }, 'ann')
   const publishedAt = '2016-03-02T10:00:00.000Z'
   await blog.posts.create(
     { title: 'Un', slug: 'un', publishedAt, status: 'published' },
@@ -30,7 +29,6 @@ test('a date at the start of a line is capitalised', async () => {
 })
 
 test('no public page of a Japanese blog contains hard-coded English', async () => {
-  overrideLimits({ pageComments: 20 })
   const pages = await renderPublicStates('ja')
   const known = new Set([
     ...names,

@@ -1,9 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { renderAdminSections } from '../../../../support/admin-section-states.ts'
-import { renderAdminStates } from '../../../../support/admin-states.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
-import { openTestApp } from '../../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession } from '../../../../support/test-app.ts'
 
 describe('rendering', () => {
   afterEach(() => {
@@ -22,15 +20,14 @@ describe('rendering', () => {
     expect(run).not.toHaveBeenCalled()
   })
 
-  test('never uses AsyncLocalStorage in the admin', async () => {
+  // `../i18n/admin-language.test.ts` checks the other admin pages.
+  test('never uses AsyncLocalStorage in an editor with web fonts', async () => {
     const run = vi.spyOn(AsyncLocalStorage.prototype, 'run')
-    await renderAdminStates('en')
-    await renderAdminSections('en')
     const app = openTestApp()
-    app.blog.addAccount('ann', 'admin')
+    await addAccount(app.blog, 'ann', 'admin')
     await app.blog.changeSettings({ look: { fonts: 'book' } }, 'ann')
     const { post } = await app.blog.posts.create({ title: 'Fonts' }, { by: 'ann' })
-    const editor = await app.get(`/admin/posts/${post.id}`, await app.blog.signIn('ann'))
+    const editor = await app.get(`/admin/posts/${post.id}`, await startSession(app.blog, 'ann'))
     expect(await editor.text()).toContain('href="/admin/appearance/style?fonts"')
     expect(run).not.toHaveBeenCalled()
   })

@@ -270,7 +270,7 @@ describe('a post page', () => {
   test('shows a notice if comments cannot be loaded', async () => {
     const broken = openTestApp()
     await fillSampleBlog(broken.blog)
-    broken.blog.failing.set('comments.ofPost', new OperationError('BLOG_TIMEOUT', 'late'))
+    broken.blog.riak.faults.fail({ type: 'threads' }, new OperationError('BLOG_TIMEOUT', 'late'))
     const response = await broken.get('/posts/everything')
     const html = await response.text()
     expect(response.status).toBe(200)
@@ -338,6 +338,8 @@ describe('a post page', () => {
       ['draft', 404],
       ['future', 404],
     ] as const) {
+      const types: string[] = []
+      fresh.blog.riak.hooks.beforeGet = ({ type }) => void types.push(type)
       const response = await fresh.get(`/posts/${slug}`)
       const html = await response.text()
       expect([slug, response.status]).toEqual([slug, status])
@@ -352,9 +354,11 @@ describe('a post page', () => {
     'is a 404 without a store lookup for an invalid slug: %s',
     async (slug) => {
       const fresh = openTestApp()
+      const types: string[] = []
+      fresh.blog.riak.hooks.beforeGet = ({ type }) => void types.push(type)
       const response = await fresh.get(`/posts/${slug}`)
       expect(response.status).toBe(404)
-      expect(fresh.blog.calls.get('posts.bySlug')).toBeUndefined()
+      expect(types).not.toContain('slugs')
     },
   )
 })

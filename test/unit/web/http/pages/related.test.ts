@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { pageStaleMs } from '../../../../../src/web/http/cache/page-cache.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
@@ -10,15 +10,15 @@ import {
   type Related,
 } from '../../../../../src/web/http/page-data/related-posts.ts'
 import type { PostView } from '../../../../../src/store/blog/blog.ts'
-import { openWatchedBlog, type WatchedBlog } from '../../../../support/watched-blog.ts'
-import { openTestApp } from '../../../../support/test-app.ts'
+import { openTestApp, openTestBlog, type TestBlog } from '../../../../support/test-app.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { realClock } from '../../../../support/real-clock.ts'
 import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
 
 describe('related posts', () => {
   let clock: FakeClock
-  let blog: WatchedBlog
+  let blog: TestBlog
+  let written: TestBlog
   let related: Related
   const posts = new Map<string, PostView>()
 
@@ -35,17 +35,35 @@ describe('related posts', () => {
     return found.map((entry) => entry.title)
   }
 
-  beforeEach(async () => {
-    clock = fakeClock()
-    blog = openWatchedBlog(clock)
-    related = createRelated({ blog, clock, log: { write: () => undefined } })
+  beforeAll(async () => {
+    blog = openTestBlog(fakeClock())
     for (let n = 1; n <= 12; n++) await write(`Note ${n}`, ['notes'], `03-${10 + n}`)
     await write('Rings', ['notes', 'riak', 'hashing'], '01-01')
     await write('Keys', ['riak', 'hashing'], '02-01')
     await write('Buckets', ['riak'], '05-01')
     await write('Alone', ['lonely'], '05-02')
     await write('Untagged', [], '05-03')
+    await blog.settle()
+    written = blog
   })
+
+  beforeEach(() => {
+    clock = fakeClock()
+    blog = openTestBlog(clock, written)
+    related = createRelated({ blog, clock, log: { write: () => undefined } })
+  })
+
+  const isTagListing = (key: string): boolean => key.startsWith('tag/')
+  const failListings = (): void =>
+    blog.riak.faults.fail({ key: isTagListing }, new OperationError('BLOG_UNAVAILABLE', 'gone'))
+  /** @returns the keys of the tag listings that are read from now on. */
+  function recordListings(): readonly string[] {
+    const keys: string[] = []
+    blog.riak.hooks.beforeGet = ({ key }) => {
+      if (isTagListing(key)) keys.push(key)
+    }
+    return keys
+  }
 
   test('rank by the number and rarity of shared tags', async () => {
     expect((await relatedTitles('Rings')).slice(0, 2)).toEqual(['Keys', 'Buckets'])
@@ -61,30 +79,32 @@ describe('related posts', () => {
   })
 
   test('are empty for a post that shares no tags', async () => {
+    const listings = recordListings()
     expect([await relatedTitles('Alone'), await relatedTitles('Untagged')]).toEqual([[], []])
-    expect(blog.calls.get('listings.page') ?? 0).toBe(0)
+    expect(listings).toEqual([])
   })
 
   test('read at most three tag listings and are cached for a minute', async () => {
-    const tags = Array.from({ length: 100 }, (_, n) => `t${n}`)
+    const tags = Array.from({ length: 4 * relatedTags }, (_, n) => `t${n}`)
     await write('Much', tags, '06-01')
     await write('More', tags, '06-02')
+    const listings = recordListings()
     expect(await relatedTitles('Much')).toEqual(['More'])
-    expect(blog.calls.get('listings.page')).toBe(relatedTags)
+    expect(listings).toHaveLength(relatedTags)
     await relatedTitles('Much')
-    expect(blog.calls.get('listings.page')).toBe(relatedTags)
+    expect(listings).toHaveLength(relatedTags)
     clock.advance(relatedMs)
     await relatedTitles('Much')
-    expect(blog.calls.get('listings.page')).toBe(2 * relatedTags)
+    expect(listings).toHaveLength(2 * relatedTags)
   })
 
   test('fall back to the cached result, or none, if listings are unreadable', async () => {
-    blog.failing.set('listings.page', new OperationError('BLOG_UNAVAILABLE', 'gone'))
+    failListings()
     expect(await relatedTitles('Keys')).toEqual([])
-    blog.failing.clear()
+    blog.riak.faults.clear()
     expect(await relatedTitles('Keys')).toEqual(['Rings', 'Buckets'])
     clock.advance(relatedMs)
-    blog.failing.set('listings.page', new OperationError('BLOG_UNAVAILABLE', 'gone'))
+    failListings()
     expect(await relatedTitles('Keys')).toEqual(['Rings', 'Buckets'])
   })
 

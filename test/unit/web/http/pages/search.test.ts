@@ -204,7 +204,10 @@ describe('/search', () => {
   test('shows progress and responds with 503 to empty results while indexing', async () => {
     const fixture = setUp()
     await fixture.publish('Otter', 'river')
-    fixture.blog.failing.set('changes.catchUp', new OperationError('BLOG_UNAVAILABLE', 'away'))
+    fixture.blog.riak.faults.fail(
+      { call: 'queryIndex', type: 'posts' },
+      new OperationError('BLOG_UNAVAILABLE', 'away'),
+    )
     fixture.search.start()
     const notice = 'The search index is still being built (0 of about 1 post)'
     await until('the index is there', 10_000, async () =>
@@ -282,7 +285,9 @@ describe('/search', () => {
     const fixture = setUp()
     await fixture.publish('Otter', 'river')
     await startSearch(fixture)
-    fixture.blog.failing.set('postScan.readMany', new OperationError('BLOG_UNAVAILABLE', 'away'))
+    // Until then, the server would use the posts that it has read.
+    fixture.clock.advance(limits.pageFreshMs)
+    fixture.blog.riak.faults.fail({ type: 'posts' }, new OperationError('BLOG_UNAVAILABLE', 'away'))
     const { status, html } = await fixture.page('?q=river')
     expect(status).toBe(503)
     expect(html).toContain('value="river"')

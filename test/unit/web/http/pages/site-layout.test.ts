@@ -3,8 +3,9 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { limits } from '../../../../../src/common/limits.ts'
+import type { SettingsChange } from '../../../../../src/store/blog/blog.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
-import { scriptedCheck } from '../../../../support/spam-checks.ts'
+import { countSpam, scriptedCheck } from '../../../../support/spam-checks.ts'
 import { withSearch } from '../../../../support/open-search.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
@@ -14,6 +15,7 @@ beforeEach(async () => {
   await fillSampleBlog(app.blog)
 })
 const read = async (path: string): Promise<string> => (await app.get(path)).text()
+const change = (settings: SettingsChange) => app.blog.changeSettings(settings, 'ann')
 const outage = new OperationError('BLOG_UNAVAILABLE', 'gone')
 
 describe('the masthead', () => {
@@ -30,7 +32,7 @@ describe('the masthead', () => {
 
   test('puts custom entries between the built-in sections and Subscribe', async () => {
     const menu = [{ name: 'Imprint & co', url: '/pages/imprint' }]
-    app.blog.site_settings = { ...app.blog.site_settings, menu }
+    await change({ menu })
     const links = (await read('/')).match(/<nav aria-label="Site">.*?<\/nav>/s)![0]
     expect([...links.matchAll(/<a href="([^"]*)"/g)].map(([, path]) => path)).toEqual([
       '/archive',
@@ -49,7 +51,7 @@ describe('the masthead', () => {
     ['about', '/pages/about-us'],
     ['About this site', '/about'],
   ])('replaces “About” with the custom entry %s for %s', async (name, url) => {
-    app.blog.site_settings = { ...app.blog.site_settings, menu: [{ name, url }] }
+    await change({ menu: [{ name, url }] })
     const [menu = ''] = /<nav aria-label="Site">.*?<\/nav>/s.exec(await read('/')) ?? []
     const names = [...menu.matchAll(/<a [^>]*>([^<]*)</g)].map(([, text]) => text)
     expect(names).toEqual(['Archive', 'Tags', name, 'Subscribe', 'Search'])
@@ -97,11 +99,9 @@ describe('the masthead', () => {
   })
 
   test('pages have the lang and dir of the site language', async () => {
-    const settings = { ...app.blog.site_settings }
-    app.blog.site_settings = { ...settings, language: 'ar' }
+    await change({ language: 'ar' })
     expect(await read('/')).toContain('<html lang="ar" dir="rtl">')
-    app.blog.change({ kind: 'settings' })
-    app.blog.site_settings = { ...settings, language: 'pt-BR' }
+    await change({ language: 'pt-BR' })
     expect(await read('/archive')).toContain('<html lang="pt-BR">')
     expect(await read('/archive')).toContain('<meta property="og:locale" content="pt_BR">')
   })
@@ -109,19 +109,14 @@ describe('the masthead', () => {
 
 describe('the sidebar', () => {
   test('has the default block order, sorted links and a sized portrait', async () => {
-    app.blog.site_settings = {
-      ...app.blog.site_settings,
-      aboutPicture: '/media/me.png?a="b',
-      spamSince: 2004,
-      spamBefore: 1_200_000,
-    }
-    app.blog.spam_report = { killed: 34_567 }
+    await change({ aboutPicture: '/media/me.png?a=1&b', spamSince: 2004, spamBefore: 1_200_000 })
+    await countSpam(app.blog.riak, 34_567)
     const page = await read('/')
     const titles = [...page.matchAll(/<h2 id="side-\w+">([^<]*)</g)].map((match) => match[1])
     expect(titles).toEqual(['About me', 'Pile o’Tags', 'Stuff I use', 'Spam report', 'Colophon'])
     expect(page).toContain('At least 1,234,000 comment spams killed since 2004.')
     expect(page).toContain(
-      '<img class="portrait" src="/media/me.png?a=&quot;b" alt="" width="96" height="96"',
+      '<img class="portrait" src="/media/me.png?a=1&amp;b" alt="" width="96" height="96"',
     )
     expect(page.indexOf('>Riak</a>')).toBeLessThan(page.indexOf('>vim</a>'))
   })
@@ -133,55 +128,55 @@ describe('the sidebar', () => {
     [1_999, 0, '1,900'],
     [345, 1_234, '1,574'],
   ])('rounds %d spam comments down before adding %d', async (killed, spamBefore, shown) => {
-    app.blog.site_settings = { ...app.blog.site_settings, spamSince: 2004, spamBefore }
-    app.blog.spam_report = { killed }
+    await change({ spamSince: 2004, spamBefore })
+    await countSpam(app.blog.riak, killed)
     expect(await read('/')).toContain(`At least ${shown} comment spams`)
   })
 
   const ticked = { look: { blocks: [{ id: 'spam' }] } }
 
   test('hides the spam report unless it is enabled or configured', async () => {
-    app.blog.spam_report = { killed: 5_000 }
+    await countSpam(app.blog.riak, 5_000)
     expect(await read('/')).not.toContain('Spam report')
-    app.blog.spam_report = { killed: 5_100 }
-    app.blog.site_settings = { ...app.blog.site_settings, spamSince: 2026 }
-    app.blog.change({ kind: 'settings' })
+    await countSpam(app.blog.riak, 100)
+    await change({ spamSince: 2026 })
     expect(await read('/')).toContain('At least 5,100 comment spams killed since 2026.')
   })
 
   test('credits Akismet only if it is configured', async () => {
     const checked = openTestApp({ spam: { check: scriptedCheck(), mode: 'act' } })
-    checked.blog.site_settings = { ...checked.blog.site_settings, ...ticked }
-    checked.blog.spam_report = { killed: 700 }
+    await checked.blog.changeSettings(ticked, 'ann')
+    await countSpam(checked.blog.riak, 700)
     const named = '700 comment spams killed, mostly via <a href="https://akismet.com/">Akismet</a>.'
     expect(await (await checked.get('/tags')).text()).toContain(named)
     expect(await read('/')).not.toContain('akismet.com')
   })
 
   test('hides an unknown spam count and keeps the last known one', async () => {
-    app.blog.site_settings = { ...app.blog.site_settings, ...ticked }
+    const { riak } = app.blog
+    await change(ticked)
+    await countSpam(riak, 700)
+    riak.faults.fail({ call: 'fetchCounter' }, outage)
     expect(await read('/')).not.toContain('Spam report')
-    app.blog.failing.set('spamReport', outage)
-    app.blog.change({ kind: 'settings' })
-    expect(await read('/')).not.toContain('Spam report')
-    app.blog.failing.clear()
-    app.blog.spam_report = { killed: 700 }
-    app.blog.change({ kind: 'settings' })
+    riak.faults.clear()
+    await change({ tagline: 'known' })
     expect(await read('/')).toContain('At least 700 comment spams killed.')
-    for (const lost of ['fails', 'unknown', 'less'] as const) {
-      app.blog.failing.clear()
-      if (lost === 'fails') app.blog.failing.set('spamReport', outage)
-      app.blog.spam_report = lost === 'less' ? { killed: 2 } : undefined
-      app.blog.change({ kind: 'settings' })
-      expect(await read('/'), lost).toContain('At least 700 comment spams killed')
+    for (const [tagline, fetchCounter] of [
+      ['fails', () => Promise.reject(outage)],
+      ['missing', () => undefined],
+      ['less', () => 2],
+    ] as const) {
+      riak.hooks = { fetchCounter }
+      await change({ tagline })
+      expect(await read('/'), tagline).toContain('At least 700 comment spams killed')
     }
   })
 
   test('is loaded once for many pages, and its read errors do not fail them', async () => {
     for (const path of ['/', '/archive', '/tags', '/posts/short']) await read(path)
-    expect(app.blog.calls.get('spamReport')).toBe(1)
-    for (const operation of ['settings', 'listings.tags', 'spamReport'])
-      app.blog.failing.set(operation, outage)
+    expect(app.blog.riak.counts()).toMatchObject({ fetchCounter: 1 })
+    for (const match of [{ type: 'sites' }, { key: 'catalog/tags' }, { type: 'counters' }])
+      app.blog.riak.faults.fail(match, outage)
     app.clock.advance(limits.pageFreshMs)
     expect((await app.get('/posts/node-v8')).status).toBe(200)
   })
@@ -190,13 +185,14 @@ describe('the sidebar', () => {
 describe('error pages', () => {
   test('offer search and recent posts without reading listings', async () => {
     await read('/')
-    const callsBefore = app.blog.calls.get('listings.page')
+    const types: string[] = []
+    app.blog.riak.hooks.beforeGet = ({ type }) => void types.push(type)
     const answer = await app.get('/posts/nothing')
     const page = await answer.text()
     expect(answer.status).toBe(404)
     expect(page.match(/role="search"/g)).toHaveLength(1)
     expect(page).toMatch(/Recent posts.*<a href="\/posts\/everything">/s)
-    expect(app.blog.calls.get('listings.page')).toBe(callsBefore)
+    expect(types).not.toContain('indexes')
   })
 
   test('do not suggest a post that was just deleted', async () => {
@@ -204,14 +200,15 @@ describe('error pages', () => {
     const answer = await app.blog.posts.bySlug('short')
     const id = answer.kind === 'post' ? answer.post.id : ''
     await app.blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'x' })
-    app.blog.failing.set('listings.page', outage)
+    app.blog.riak.faults.fail({ type: 'indexes', key: 'all' }, outage)
     const gone = await app.get('/posts/short')
     expect(gone.status).toBe(410)
     expect(await gone.text()).not.toContain('A short note')
   })
 
   test('report an internal error and link to the home page', async () => {
-    app.blog.failing.set('listings.months', new Error('a bug'))
+    app.blog.riak.hooks.get = (next, { key }) =>
+      key === 'catalog/months' ? Promise.reject(new Error('a bug')) : next()
     const answer = await app.get('/archive')
     expect(answer.status).toBe(500)
     expect(await answer.text()).toMatch(/A server error occurred.*<a href="\/">home page<\/a>/s)

@@ -5,10 +5,7 @@ import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 let app: TestApp
 const read = async (path: string): Promise<string> => (await app.get(path)).text()
-const choose = (timeZone: string): void => {
-  app.blog.site_settings = { ...app.blog.site_settings, timeZone }
-  app.blog.change({ kind: 'settings' })
-}
+const choose = (timeZone: string) => app.blog.changeSettings({ timeZone }, 'ann')
 
 beforeEach(async () => {
   app = openTestApp()
@@ -31,7 +28,7 @@ beforeEach(async () => {
 describe('the site time zone', () => {
   test('determines the displayed date of a post on every page', async () => {
     expect(await read('/')).toContain('Monday, December 9th, 2024')
-    choose('Asia/Tokyo')
+    await choose('Asia/Tokyo')
     for (const path of ['/', '/posts/breakfast']) {
       const page = await read(path)
       expect(page).toContain('datetime="2024-12-09T23:00:00Z">Tuesday, December 10th, 2024</time>')
@@ -41,7 +38,7 @@ describe('the site time zone', () => {
   })
 
   test('determines the archive year of a post just after midnight', async () => {
-    choose('Asia/Tokyo')
+    await choose('Asia/Tokyo')
     expect(await read('/archive')).toContain('href="/archive/2025/01"')
     expect(await read('/archive/2025/01')).toContain('>Jan 1, 2025</time>')
     expect(await read('/archive/2025')).toContain('>Fireworks</a>')
@@ -49,7 +46,7 @@ describe('the site time zone', () => {
     expect(await read('/sitemap.xml')).toContain('/sitemap-2025.xml')
     expect(await read('/sitemap-2025.xml')).toContain('/posts/fireworks')
     expect(await read('/sitemap-2024.xml')).not.toContain('/posts/fireworks')
-    choose('UTC')
+    await choose('UTC')
     expect((await app.get('/sitemap-2025.xml')).status).toBe(404)
     expect((await app.get('/archive/2025/01')).status).toBe(404)
     expect(await read('/archive/2024/12')).toContain('Fireworks')
@@ -61,7 +58,7 @@ describe('the site time zone', () => {
     const comment = { author: 'Bo', email: 'bo@example.org', body: 'Good morning' }
     await app.blog.comments.add(found.post.id, comment, { verdict: 'approved' })
     expect(await read('/posts/breakfast')).toContain('November 23rd, 2026 at 12:00')
-    choose('Pacific/Kiritimati')
+    await choose('Pacific/Kiritimati')
     expect(await read('/posts/breakfast')).toContain('November 24th, 2026 at 02:00')
   })
 })

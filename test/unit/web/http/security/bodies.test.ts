@@ -9,7 +9,7 @@ import { startPageServer } from '../../../../../src/assembly/server/http-server.
 import { limits } from '../../../../../src/common/limits.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
 import { buildRawRequest, openRaw, sendRaw } from '../../../../support/raw-http.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { openTestApp, writeToken, type TestApp } from '../../../../support/test-app.ts'
 import { fakeClock } from '../../../../support/fake-clock.ts'
 
 interface Endpoint {
@@ -24,7 +24,7 @@ const form = {
   'content-type': 'application/x-www-form-urlencoded',
   'sec-fetch-site': 'same-origin',
 }
-const token = { authorization: 'Bearer W' }
+const token = { authorization: `Bearer ${writeToken}` }
 const chunkBytes = 65_536
 const chunk = new Uint8Array(chunkBytes).fill(0x61)
 
@@ -184,7 +184,7 @@ test('an aborted import upload fails with BLOG_BAD_FORM', async () => {
 describe('request bodies over a socket', () => {
   const head = (length: string): string =>
     buildRawRequest('POST', '/api/posts', [
-      'Authorization: Bearer W',
+      `Authorization: Bearer ${writeToken}`,
       'Content-Type: application/json',
       length,
     ])

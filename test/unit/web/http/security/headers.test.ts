@@ -1,7 +1,13 @@
 /** Security headers on every kind of response. */
 
 import { beforeAll, describe, expect, test } from 'vitest'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  readToken,
+  startSession,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 async function openBlog(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
   const app = openTestApp(options)
@@ -133,12 +139,12 @@ describe('untrusted request input', () => {
 
 test('CORS allows only feeds and anonymous API requests', async () => {
   const app = openTestApp()
-  app.blog.addAccount('ed', 'admin')
+  await addAccount(app.blog, 'ed', 'admin')
   const allowed = async (path: string, headers = {}): Promise<string | null> =>
     (await app.get(path, headers)).headers.get('access-control-allow-origin')
   for (const path of ['/feed.atom', '/feed.json', '/api/posts', '/api/tags']) {
     expect([path, await allowed(path)]).toEqual([path, '*'])
   }
-  expect(await allowed('/api/posts', { authorization: 'Bearer R' })).toBeNull()
-  expect(await allowed('/admin', await app.blog.signIn('ed'))).toBeNull()
+  expect(await allowed('/api/posts', { authorization: `Bearer ${readToken}` })).toBeNull()
+  expect(await allowed('/admin', await startSession(app.blog, 'ed'))).toBeNull()
 })

@@ -25,7 +25,13 @@ import { payloads, textPayloadIndexes, textPayloads } from '../../../../support/
 import { until } from '../../../../support/program.ts'
 import { rounds } from '../../../../support/rounds.ts'
 import { uncheckedRecord } from '../../../../support/spam-checks.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  writeToken,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 import { parseXml } from '../../../../support/xml.ts'
 import { metricsHeaders } from '../../../../support/metrics-token.ts'
 
@@ -98,13 +104,13 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
     await restoreComment(app, post.id, fields, status, text)
   }
   await addUnreadableComment(app, post.id, text.replaceAll('/', ''))
-  blog.addAccount('eve', 'admin')
+  await addAccount(blog, 'eve', 'admin')
   // Remove the characters that validation would reject.
   const bare = text.replaceAll(/[\s@\p{Cc}]/gu, '')
   const profile = { displayName: text, email: `${bare}@x`, url: `https://x.example/${bare}` }
   const account = await changeProfile(blog, 'eve', profile)
   await blog.sessions.start(account!, { agent: text })
-  return { app, cookie: (await blog.signIn('eve')).cookie }
+  return { app, cookie: (await startSession(blog, 'eve')).cookie }
 }
 
 test('XSS payloads are inert in the Markdown of the moderation queue', async () => {
@@ -112,8 +118,8 @@ test('XSS payloads are inert in the Markdown of the moderation queue', async () 
   const { post } = await app.blog.posts.create({ title: 'T', status: 'published' }, { by: 'eve' })
   for (const body of payloads)
     await restoreComment(app, post.id, { author: 'A', email: '', url: '', body }, 'pending', 'eve')
-  app.blog.addAccount('eve', 'editor')
-  const session = await app.blog.signIn('eve')
+  await addAccount(app.blog, 'eve', 'editor')
+  const session = await startSession(app.blog, 'eve')
   const html = await expectSafeHtml(app.get('/admin/comments', session), 'the queue')
   expect(html.match(/class="queued"/g)).toHaveLength(payloads.length)
 })
@@ -161,7 +167,7 @@ describe.each(cases)('the XSS payload %s in the admin interface', (_, n) => {
   })
 
   test('is inert in accounts, sessions and settings', async () => {
-    setHostileSettings(app.blog, n)
+    await setHostileSettings(app.blog, n)
     for (const path of ['/admin', '/admin/account', '/admin/settings', '/', '/posts/here'])
       await expectSafeHtml(app.get(path, { cookie }), path)
     const fields = Object.fromEntries(
@@ -243,7 +249,7 @@ describe('XSS payloads in machine-readable output', () => {
   test('are escaped in the OpenSearch description', async () => {
     const app = openTestApp(withSearch)
     for (const n of textPayloadIndexes) {
-      setHostileSettings(app.blog, n)
+      await setHostileSettings(app.blog, n)
       const text = await (await app.get('/opensearch.xml')).text()
       const names = parseXml(text).children.map(({ name }) => name)
       expect(names).toEqual(['ShortName', 'Description', 'InputEncoding', 'Url'])
@@ -265,7 +271,7 @@ describe('XSS payloads in machine-readable output', () => {
         '/healthz',
         '/readyz',
       ]) {
-        const response = await app.get(path, { authorization: 'Bearer W' })
+        const response = await app.get(path, { authorization: `Bearer ${writeToken}` })
         const type = response.headers.get('content-type') ?? ''
         expect(type, path).toMatch(/^(?:application\/(?:problem\+|feed\+)?json|text\/plain)/)
         expect(response.headers.get('x-content-type-options')).toBe('nosniff')
@@ -317,8 +323,8 @@ describe('random combinations of XSS payloads', () => {
             const comment = { author, url: summary, email: tag, body: text }
             await restoreComment(app, post.id, comment, verdict, author)
           }
-          blog.addAccount('eve', 'editor')
-          const { cookie } = await blog.signIn('eve')
+          await addAccount(blog, 'eve', 'editor')
+          const { cookie } = await startSession(blog, 'eve')
           for (const path of ['/', '/posts/x', '/tags', '/archive/2020/01'])
             await expectSafeHtml(app.get(path), path)
           await expectSafeHtml(app.get('/admin/comments', { cookie }), 'the queue')

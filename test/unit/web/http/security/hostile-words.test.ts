@@ -51,7 +51,7 @@ describe('XSS payloads on public pages', () => {
   test.each(textCases)('are inert in site settings: %s', async (_, n) => {
     const app = openTestApp(withSearch)
     await addHostilePost(app.blog, 0)
-    setHostileSettings(app.blog, n)
+    await setHostileSettings(app.blog, n)
     for (const path of ['/', '/about', '/posts/hostile-0', '/none', '/tags']) {
       expect(await page(app.get(path)), path).toEqual([])
     }
@@ -60,7 +60,7 @@ describe('XSS payloads on public pages', () => {
   test('are inert in the settings that contain Markdown', async () => {
     const app = openTestApp()
     for (const [n, payload] of payloads.entries()) {
-      setHostileSettings(app.blog, n)
+      await setHostileSettings(app.blog, n)
       expect(await page(app.get('/about')), payload).toEqual([])
     }
   })
@@ -129,7 +129,7 @@ describe('XSS payloads in machine-readable output', () => {
     for (const n of payloads.keys()) await checkFeed(commentsFeed(n))
     const paths = ['/feed.atom', '/feed.rss', '/tags/shared/feed.atom', '/sitemap.xml']
     for (const n of textPayloadIndexes) {
-      setHostileSettings(app.blog, n)
+      await setHostileSettings(app.blog, n)
       for (const path of [...paths, commentsFeed(n)]) await checkFeed(path)
       const json = (await (await app.get('/feed.json')).json()) as {
         items: { content_html?: string }[]

@@ -6,10 +6,16 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 
 import { recordingLog } from '../../../../support/open-blog.ts'
-import { testPassword } from '../../../../support/watched-blog.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
 import { withSearch } from '../../../../support/open-search.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  testPassword,
+  writeToken,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
   const app = openTestApp({ ...withSearch, ...options })
@@ -191,15 +197,14 @@ describe('logging', () => {
   test('omits passwords, cookies, tokens and commenter data, even at debug level', async () => {
     const log = recordingLog()
     const app = await openSample({ log, trustProxy: 1 })
-    app.blog.addAccount('vilem', 'admin')
-    app.blog.addToken('token-that-is-secret', 'write')
-    const { cookie } = await app.blog.signIn('vilem')
+    await addAccount(app.blog, 'vilem', 'admin')
+    const { cookie } = await startSession(app.blog, 'vilem')
     const from = { 'x-forwarded-for': '203.0.113.77', 'sec-fetch-site': 'same-origin' }
     await app.form('/admin/login', { name: 'vilem', password: testPassword }, from)
     await app.form('/admin/login', { name: 'vilem', password: 'wrong-but-secret' }, from)
     await app.get('/admin', { cookie, ...from })
     await app.get('/admin/setup?token=setup-token-secret', from)
-    await app.send('POST', '/api/posts', { title: '' }, { token: 'token-that-is-secret' })
+    await app.send('POST', '/api/posts', { title: '' })
     await app.get('/api/posts', { authorization: 'Bearer wrong-token-secret' })
     const comment = { author: 'Ada', email: 'ada@secret.example', body: 'secret words' }
     // Failed sign-ins log the IP address so that it can be blocked. Comments must not.
@@ -218,6 +223,7 @@ describe('logging', () => {
     expect(log.lines.length).toBeGreaterThan(5)
     expect(written).not.toContain(testPassword)
     expect(written).not.toContain(cookie.split('=')[1])
+    expect(written).not.toContain(writeToken)
     expect(written).not.toMatch(/secret|198\.51\.100\.99/)
   })
 })

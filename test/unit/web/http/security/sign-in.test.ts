@@ -11,8 +11,13 @@ import {
   loginNameRefillMs,
 } from '../../../../../src/web/http/admin/common/login-limit.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
-import { testPassword } from '../../../../support/watched-blog.ts'
-import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  testPassword,
+  type TestApp,
+} from '../../../../support/test-app.ts'
 
 type StringMap = Readonly<Record<string, string>>
 
@@ -21,10 +26,10 @@ const at = (address: string): StringMap => ({ 'x-forwarded-for': address })
 
 let app: TestApp
 
-beforeEach(() => {
+beforeEach(async () => {
   app = openTestApp({ trustProxy: 1 })
-  app.blog.addAccount('ana', 'admin')
-  app.blog.addAccount('eve', 'author')
+  await addAccount(app.blog, 'ana', 'admin')
+  await addAccount(app.blog, 'eve', 'author')
 })
 
 const signIn = (fields: StringMap = {}, headers: StringMap = {}): Promise<Response> =>
@@ -53,11 +58,14 @@ async function whoIs(cookie: string): Promise<string | undefined> {
 describe('session fixation', () => {
   test.each([
     ['made up', async () => `ringpost_session=${'A'.repeat(43)}`],
-    ['a real one of the attacker', async () => (await app.blog.signIn('eve')).cookie],
-    ['an earlier one of the same account', async () => (await app.blog.signIn('ana')).cookie],
+    ['a real one of the attacker', async () => (await startSession(app.blog, 'eve')).cookie],
+    [
+      'an earlier one of the same account',
+      async () => (await startSession(app.blog, 'ana')).cookie,
+    ],
     [
       'two, of which the second is real',
-      async () => `ringpost_session=x; ${(await app.blog.signIn('eve')).cookie}`,
+      async () => `ringpost_session=x; ${(await startSession(app.blog, 'eve')).cookie}`,
     ],
     ['empty', async () => 'ringpost_session='],
     ['with special characters', async () => 'ringpost_session="a b",%0d%0a\\'],
@@ -78,7 +86,7 @@ describe('session fixation', () => {
   })
 
   test('session tokens in URLs and forms are ignored', async () => {
-    const { cookie } = await app.blog.signIn('eve')
+    const { cookie } = await startSession(app.blog, 'eve')
     const token = cookie.split('=')[1] ?? ''
     const response = await signIn({ ringpost_session: token, session: token })
     expect(await whoIs(applyCookies(response))).toBe('ana')
@@ -89,7 +97,7 @@ describe('session fixation', () => {
   })
 
   test('a password change and the initial setup also replace the session', async () => {
-    const { cookie } = await app.blog.signIn('ana')
+    const { cookie } = await startSession(app.blog, 'ana')
     const changed = { old: testPassword, password: 'some other words', again: 'some other words' }
     const response = await app.form('/admin/account/password', changed, { ...sameOrigin, cookie })
     expect(await whoIs(applyCookies(response, cookie))).toBe('ana')
@@ -189,7 +197,7 @@ describe('the sign-in rate limit', () => {
   })
 
   test('also applies to the change password form', async () => {
-    const { cookie } = await app.blog.signIn('ana')
+    const { cookie } = await startSession(app.blog, 'ana')
     const verify = watchPasswordChecks()
     for (let n = 0; n < 30; n++) {
       const guess = { old: `guess ${n}`, password: 'some other words', again: 'some other words' }
@@ -201,7 +209,7 @@ describe('the sign-in rate limit', () => {
 
 describe('account enumeration', () => {
   test('sign-in responses are identical for existing, closed and unknown accounts', async () => {
-    app.blog.addAccount('ben', 'author')
+    await addAccount(app.blog, 'ben', 'author')
     await app.blog.authors.close('ben', 'operator')
     const collectResponses = async (name: string): Promise<readonly unknown[]> => {
       const responses: unknown[] = []
@@ -252,7 +260,7 @@ describe('sign-in through a proxy that is not configured', () => {
     'from %s with %j gives the owner %i after a stranger’s guesses',
     async (peer, options, status) => {
       app = openTestApp(options)
-      app.blog.addAccount('ana', 'admin')
+      await addAccount(app.blog, 'ana', 'admin')
       for (let n = 0; n < loginTries; n++) await attempt(peer, `10.1.1.${n}, 192.0.2.7`, 'a guess')
       expect(await attempt(peer, '192.0.2.7', testPassword)).toBe(429)
       expect(await attempt(peer, '198.51.100.20', testPassword)).toBe(status)

@@ -8,7 +8,7 @@ import { previewLink } from '../../../../../src/web/http/pages/preview-link.ts'
 import { mainLimits } from '../../../../../src/web/http/request/admission-queue.ts'
 import { contentHash } from '../../../../../src/web/http/request/security.ts'
 import { loadTestTemplates } from '../../../../support/template-folder.ts'
-import { openTestApp, testSecret } from '../../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession, testSecret } from '../../../../support/test-app.ts'
 
 const origin = 'https://stats.example'
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node responds')
@@ -22,11 +22,11 @@ async function openBlog(options: Parameters<typeof openTestApp>[0] = {}) {
   const create = async (slug: string, status: 'draft' | 'published') =>
     (await app.blog.posts.create({ title: slug, slug, status }, { by: 'ann' })).post
   const [post, draft] = [await create('tea', 'published'), await create('draft', 'draft')]
-  app.blog.addAccount('ann', 'admin')
+  await addAccount(app.blog, 'ann', 'admin')
   app.clock.advance(limits.listingLagMs)
   const issuer = (await app.blog.authors.read('ann'))!
   const preview = previewLink(draft, issuer, app.clock.nowMs(), testSecret).path
-  return { app, post, preview, session: await app.blog.signIn('ann') }
+  return { app, post, preview, session: await startSession(app.blog, 'ann') }
 }
 
 const readPolicy = ({ headers }: Response): string => headers.get('content-security-policy') ?? ''

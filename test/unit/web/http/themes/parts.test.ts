@@ -161,7 +161,7 @@ test('error.liquid replaces a message, but never a visitor’s text', async () =
   expect([missing.status, await missing.text()]).toEqual([404, expect.stringContaining('[404]')])
   const comment = await app.form('/posts/nothing/comments', { author: 'Bo', body: 'My long text' })
   expect(await comment.text()).toContain('My long text')
-  app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node')
+  app.blog.riak.faults.fail({}, new OperationError('BLOG_UNAVAILABLE', 'no node'))
   expect(await read('/tags/hot')).toContain('[503]')
 })
 

@@ -3,16 +3,21 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { pickPostFields } from '../../../../../../buckets/posts/fields/post-fields.ts'
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { bulkPublishForm, confirmIfAsked } from '../../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 
 let app: TestApp
 let headers: Record<string, string>
 let id: string
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ed', 'editor')
-  app.blog.addAccount('al', 'author')
-  headers = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ed')) }
+  await addAccount(app.blog, 'ed', 'editor')
+  await addAccount(app.blog, 'al', 'author')
+  headers = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, 'ed')) }
   id = (
     await app.blog.posts.create(
       { title: 'Sail', status: 'published', tags: ['raft'] },
@@ -57,7 +62,7 @@ test('a cycle of redirects between unused tags is a 404', async () => {
 
 test('an author cannot rename a tag or undo a rename', async () => {
   const done = await rename('raft', 'boat')
-  headers = { ...headers, ...(await app.blog.signIn('al')) }
+  headers = { ...headers, ...(await startSession(app.blog, 'al')) }
   expect((await rename('boat', 'mine')).status).toBe(403)
   expect((await undo(done)).status).toBe(403)
   expect([...(await app.blog.tagRedirects())]).toEqual([['raft', 'boat']])

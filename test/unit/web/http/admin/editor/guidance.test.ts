@@ -4,14 +4,19 @@ import { beforeEach, expect, test } from 'vitest'
 
 import { InvalidInputError } from '../../../../../../src/common/errors.ts'
 import { requireFieldsFit } from '../../../../../../src/store/working-copies/field-limits.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 
 let app: TestApp
 let session: Record<string, string>
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  session = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ann')) }
+  await addAccount(app.blog, 'ann', 'admin')
+  session = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, 'ann')) }
 })
 
 const publish = async (body: string, accept = 'text/html'): Promise<string> =>

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest'
 
 import { limits } from '../../../../../../src/common/limits.ts'
 import { sentForm } from '../../../../../support/sent-form.ts'
-import { openTestApp } from '../../../../../support/test-app.ts'
+import { addAccount, openTestApp, startSession } from '../../../../../support/test-app.ts'
 
 test('a page can be added to and removed from the menu, and appears only while published', async () => {
   const app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  app.blog.addAccount('bob', 'editor')
+  await addAccount(app.blog, 'ann', 'admin')
+  await addAccount(app.blog, 'bob', 'editor')
   const by = { by: 'ann' }
   const page = { title: 'Now', body: 'Soup.', kind: 'page', status: 'draft' } as const
   const { id, revision } = (await app.blog.posts.create(page, by)).post
   const path = `/admin/posts/${id}`
   const signedIn = async (name: string): Promise<Record<string, string>> => {
-    const { cookie } = await app.blog.signIn(name)
+    const { cookie } = await startSession(app.blog, name)
     return { cookie, 'sec-fetch-site': 'same-origin' }
   }
   const ann = await signedIn('ann')

@@ -10,14 +10,19 @@ import { searchThreads } from '../../../../../../src/testing/simulator/world/sea
 import { searchOn } from '../../../../../support/open-search.ts'
 import { until } from '../../../../../support/program.ts'
 import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 
 let app: TestApp
 let headers: Record<string, string>
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ed', 'editor')
-  headers = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ed')) }
+  await addAccount(app.blog, 'ed', 'editor')
+  headers = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, 'ed')) }
 })
 
 const show = async (path: string): Promise<string> => (await app.get(path, headers)).text()
@@ -102,8 +107,8 @@ test('post search uses the index instead of scanning published posts, and ranks 
     search: ({ blog, clock, log }) =>
       (search = searchOn(blog, { clock, log, threads: searchThreads(clock) })),
   })
-  app.blog.addAccount('ed', 'editor')
-  headers = await app.blog.signIn('ed')
+  await addAccount(app.blog, 'ed', 'editor')
+  headers = await startSession(app.blog, 'ed')
   await write('Old harbour')
   await write('Begun', { status: 'draft', body: 'At the old harbour.' })
   await write('Other')
@@ -167,8 +172,8 @@ test('authors can list and bulk-edit only their own posts, and a forged undo is 
     await write('Mine', { tags: ['sea'] }, 'ann'),
     await write('Theirs', { tags: ['sea'] }),
   ]
-  app.blog.addAccount('ann', 'author')
-  headers = { ...headers, ...(await app.blog.signIn('ann')) }
+  await addAccount(app.blog, 'ann', 'author')
+  headers = { ...headers, ...(await startSession(app.blog, 'ann')) }
   expect(await titles('?tag=sea')).toEqual(['Mine'])
   const done = await press(await show('/admin/posts'), 'class="many"', {
     do: 'deleted',
@@ -231,7 +236,7 @@ test('duplicating a post copies its content but not its URLs or date', async () 
 })
 
 test('the post list shows the display name of another user who saved a post', async () => {
-  app.blog.addAccount('ann', 'author')
+  await addAccount(app.blog, 'ann', 'author')
   await app.blog.posts.create({ title: 'Mine' }, { by: 'ed' })
   await app.blog.posts.create({ title: 'Hers' }, { by: 'ann' })
   const html = await (await app.get('/admin/posts', headers)).text()
@@ -240,8 +245,8 @@ test('the post list shows the display name of another user who saved a post', as
 
 test('shows each post’s author and email status, and no status that cannot be read', async () => {
   app = openTestApp({ sendsMail: true })
-  app.blog.addAccount('ed', 'editor')
-  headers = await app.blog.signIn('ed')
+  await addAccount(app.blog, 'ed', 'editor')
+  headers = await startSession(app.blog, 'ed')
   await write('Quiet', { author: 'Mara' })
   await app.blog.deliveries.add(await write('Sent'), { attempted: 12, sent: 10 })
   expect(await show('/admin/posts'), 'before it can be queued').not.toContain('Not emailed')
@@ -257,8 +262,8 @@ test('shows each post’s author and email status, and no status that cannot be 
 
 test('marks a web-only post as soon as it is published', async () => {
   app = openTestApp({ sendsMail: true })
-  app.blog.addAccount('ed', 'editor')
-  headers = await app.blog.signIn('ed')
+  await addAccount(app.blog, 'ed', 'editor')
+  headers = await startSession(app.blog, 'ed')
   await write('Quiet', { author: 'Mara', webOnly: true })
   expect(await show('/admin/posts')).toContain('<bdi>Mara</bdi> <span>Web only</span>')
 })

@@ -5,7 +5,12 @@ import type { EditorSyncResponse } from '../../../../../../src/common/collaborat
 import { limits } from '../../../../../../src/common/limits.ts'
 import type { PostView } from '../../../../../../src/store/blog/blog.ts'
 import { sentForm } from '../../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 
 const button = ['store', 'reset-preview-link'] as const
 const confirmation = 'Preview link reset. Earlier links no longer work.'
@@ -17,7 +22,7 @@ let cleo: Record<string, string>
 
 const signIn = async (name: string) => ({
   'sec-fetch-site': 'same-origin',
-  ...(await app.blog.signIn(name)),
+  ...(await startSession(app.blog, name)),
 })
 const load = async (page = path): Promise<string> => (await app.get(page, cleo)).text()
 const findLinks = (html: string) => [...new Set(html.match(/\/preview\/\w+\?key=[\w.-]+/g))]
@@ -26,7 +31,7 @@ const readStatuses = (links: readonly string[]) =>
 
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('cleo', 'contributor')
+  await addAccount(app.blog, 'cleo', 'contributor')
   cleo = await signIn('cleo')
   post = (await app.blog.posts.create({ title: 'Draft', body: 'Saved.' }, { by: 'cleo' })).post
   path = `/admin/posts/${post.id}`
@@ -76,7 +81,7 @@ test("the editor's script receives the new link after a reset, a save and anothe
 })
 
 test('an author cannot reset the preview link of a post that they may not edit', async () => {
-  app.blog.addAccount('bob', 'author')
+  await addAccount(app.blog, 'bob', 'author')
   expect((await app.form(path, { store: button[1] }, await signIn('bob'))).status).toBe(403)
   expect((await app.blog.posts.read(post.id, { seen: [] }))?.previewVersion).toBeUndefined()
 })

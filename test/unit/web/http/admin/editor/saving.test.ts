@@ -6,7 +6,12 @@ import { SyncClient } from '../../../../../../src/common/collaboration/client.ts
 import { OperationError } from '../../../../../../src/common/errors.ts'
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { bulkPublishForm, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 
 type Fields = Record<string, string>
 
@@ -21,8 +26,8 @@ const sessions: Record<string, Fields> = {}
 beforeEach(async () => {
   app = openTestApp()
   for (const name of ['ann', 'ben']) {
-    app.blog.addAccount(name, 'editor')
-    sessions[name] = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn(name)) }
+    await addAccount(app.blog, name, 'editor')
+    sessions[name] = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, name)) }
   }
   id = app.blog.posts.freshId()
   await app.blog.posts.create({ title: 'Post', body, status: 'published' }, { by: 'ann', id })

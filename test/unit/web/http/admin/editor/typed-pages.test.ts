@@ -12,7 +12,12 @@ import {
   runTestRestore,
 } from '../../../../../support/round-trip.ts'
 import { bulkPublishForm, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 
 type Fields = Record<string, string>
 
@@ -27,8 +32,8 @@ let id: string
 
 beforeEach(async () => {
   app = openTestApp()
-  app.blog.addAccount('ann', 'admin')
-  session = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ann')) }
+  await addAccount(app.blog, 'ann', 'admin')
+  session = { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, 'ann')) }
   id = app.blog.posts.freshId()
 })
 

@@ -14,7 +14,12 @@ import {
   sentForm,
 } from '../../../../../support/sent-form.ts'
 import { loadSharedDocument, sharedPostId } from '../../../../../support/shared-documents.ts'
-import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import {
+  addAccount,
+  openTestApp,
+  startSession,
+  type TestApp,
+} from '../../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
 import { plainText } from '../../../../../support/writers.ts'
 
@@ -32,8 +37,8 @@ let path: string
 let tabs = 0
 
 async function signIn(name: string, role: 'editor' | 'author'): Promise<Session> {
-  app.blog.addAccount(name, role)
-  return { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn(name)) }
+  await addAccount(app.blog, name, role)
+  return { 'sec-fetch-site': 'same-origin', ...(await startSession(app.blog, name)) }
 }
 
 function useNewId(): void {
@@ -303,10 +308,7 @@ describe('an edit conflict', () => {
       duplicate,
     ]
     for (const url of pages) expect.soft(listPrices(await show(url)), url).toEqual(['200'])
-    app.blog.addToken('A', 'write')
-    const response = await app.send('GET', `/api/posts/${id}/working-copy`, undefined, {
-      token: 'A',
-    })
+    const response = await app.send('GET', `/api/posts/${id}/working-copy`)
     expect(listPrices(await response.text())).toEqual(['200', '150'])
   })
 
@@ -529,9 +531,8 @@ describe('an edit conflict', () => {
   })
 
   test('is listed by the API, which can publish the working copy once it is resolved', async () => {
-    app.blog.addToken('A', 'write')
     const url = `/api/posts/${id}/working-copy`
-    const read = () => app.send('GET', url, undefined, { token: 'A' })
+    const read = () => app.send('GET', url)
     expect(await (await read()).json()).toMatchObject({
       isChanged: false,
       fields: { body },
@@ -556,7 +557,6 @@ describe('an edit conflict', () => {
       revision: string
     }
     await app.send('PATCH', `/api/posts/${id}`, fields, {
-      token: 'A',
       headers: { 'if-match': revision },
     })
     expect(await (await read()).json()).toMatchObject({
