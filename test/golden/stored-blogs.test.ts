@@ -39,9 +39,9 @@ import {
 import { searchOn } from '../support/open-search.ts'
 import { freshFolder, until } from '../support/program.ts'
 import { runTestRestore, newBlog, sumCounts } from '../support/round-trip.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 
-const golden = (name: string): string =>
-  fileURLToPath(new URL(`./blog/${name}`, import.meta.url))
+const golden = (name: string): string => fileURLToPath(new URL(`./blog/${name}`, import.meta.url))
 
 /**
  * A copy of the packed data folder, opened as every command opens its store.
@@ -67,8 +67,6 @@ async function openPackedStore(packed: string, startMs = Date.now()) {
   })
   return { ...store, environment, machine }
 }
-
-const openFolder = async (packed: string): Promise<Blog> => (await openPackedStore(packed)).blog
 
 async function postAt(blog: Blog, slug: string): Promise<PostView> {
   const found = await blog.posts.bySlug(slug)
@@ -139,9 +137,18 @@ async function expectTheRest(blog: Blog): Promise<void> {
 }
 
 type Folder = keyof typeof drawnTokens
+const folders = Object.keys(drawnTokens) as Folder[]
+const [newest] = folders
 
 async function expectAccounts(blog: Blog, folder: Folder): Promise<void> {
-  for (const { name, password, displayName, role } of accounts) {
+  expect(await blog.authors.list()).toMatchObject(
+    accounts.map(({ name, displayName, role }) =>
+      name === closedAccount ? { name, role: 'none' } : { name, displayName, role },
+    ),
+  )
+  // A folder's hashes all have one format, and checking each takes a third of a second.
+  const signIns = folder === newest ? accounts : variants(1, accounts)
+  for (const { name, password, displayName, role } of signIns) {
     const signedIn = await blog.authors.verify(name, password)
     if (name === closedAccount) expect(signedIn).toBeUndefined()
     else expect(signedIn).toMatchObject({ displayName, role })
@@ -154,11 +161,57 @@ async function expectAccounts(blog: Blog, folder: Folder): Promise<void> {
   expect(known).toEqual(tokens.map((token) => ({ ...token, ...creator })))
 }
 
+async function listKeys({ riak, blog }: CommandStore): Promise<{ type: string; key: string }[]> {
+  const stored = []
+  for (const { type } of bucketTypes) {
+    for await (const keys of pageKeys(riak, { type, bucket: blog.site }))
+      stored.push(...keys.map((key) => ({ type, key })))
+  }
+  return stored
+}
+
+async function expectReadableKeys(
+  store: Awaited<ReturnType<typeof openPackedStore>>,
+): Promise<void> {
+  const stored = await listKeys(store)
+  expect(stored).not.toEqual([])
+  expect(stored.filter((at) => matchKinds(at).length !== 1)).toEqual([])
+  const { riak, blog, machine } = store
+  const scans = await scanStore({ ...machine, riak, site: blog.site, isFullScan: true })
+  expect(scans.flatMap(({ unreadable }) => unreadable)).toEqual([])
+}
+
+type Generated = (typeof generated)[keyof typeof generated]
+
+async function expectExportedRecords(blog: Blog, values: Generated): Promise<void> {
+  const { workingCopies } = blog
+  expect(await blog.posts.read(values.autosavedId)).toMatchObject({ status: 'draft' })
+  const autosaved = await workingCopies.readChanged(values.autosavedId, 'UTC')
+  expect(autosaved).toMatchObject({ values: records.autosavedDraft, writers: ['ann'] })
+
+  const { id } = await postAt(blog, 'kettle')
+  const copy = await workingCopies.readChanged(id, 'UTC')
+  expect(copy?.values).toMatchObject(records.workingCopy)
+  const snapshot = await workingCopies.readSnapshot(id, copy?.snapshots[0]?.id ?? '')
+  expect(snapshot?.changes).toMatchObject(records.snapshot)
+
+  const { subscribers } = await blog.subscribers.page({ limit: 10 })
+  expect(subscribers.toSorted((a, b) => a.email.localeCompare(b.email))).toMatchObject(
+    records.subscribers,
+  )
+  expect(await blog.otherSites.list()).toMatchObject([records.otherSite])
+}
+
+/** The newest folder, and the oldest of each format, whose listings lack the most. */
+const repairedInCi = [newest, 'format-2.tar.gz', 'format-1.tar.gz']
+
 describe('a data folder that an earlier version wrote', () => {
-  test.each(Object.keys(drawnTokens) as Folder[])(
-    '%s is intact and has consistent listings',
+  test.each(folders)(
+    '%s is intact, has one kind and a readable value for each key, and has consistent listings',
     async (folder) => {
-      const blog = await openFolder(folder)
+      const store = await openPackedStore(folder)
+      const { blog } = store
+      if (folder !== 'format-1.tar.gz') await expectReadableKeys(store)
       await expectAccounts(blog, folder)
       await expectPosts(blog)
       await expectConflict(blog)
@@ -170,6 +223,7 @@ describe('a data folder that an earlier version wrote', () => {
       const others = differences.filter(({ object }) => !object.includes('/author'))
       const behind = new Set(others.map((difference) => difference.id))
       expect([id, pictureHash]).toEqual(expect.arrayContaining([...behind]))
+      if (!isFullRun && !repairedInCi.includes(folder)) return
       await blog.sweeper.sweepOnce(0)
       await blog.jobs.rebuild()
       expect(await blog.jobs.verify()).toEqual([])
@@ -199,6 +253,9 @@ describe('an export that an earlier version wrote', () => {
     await expectPosts(blog)
     await expectConflict(blog)
     await expectTheRest(blog)
+    const [, values] =
+      Object.entries(generated).find(([release]) => name === `${release}.zip`) ?? []
+    if (values !== undefined) await expectExportedRecords(blog, values)
     expect(await blog.jobs.verify()).toEqual([])
 
     const again = await runTestRestore(blog, golden(name))
@@ -215,68 +272,14 @@ describe('an export that an earlier version wrote', () => {
   })
 })
 
-async function listKeys({ riak, blog }: CommandStore): Promise<{ type: string; key: string }[]> {
-  const stored = []
-  for (const { type } of bucketTypes) {
-    for await (const keys of pageKeys(riak, { type, bucket: blog.site }))
-      stored.push(...keys.map((key) => ({ type, key })))
-  }
-  return stored
-}
-
-test.each([
-  'format-2.tar.gz',
-  'd67d9d79.tar.gz',
-  'adce8297.tar.gz',
-  '0.2.0.tar.gz',
-  '9b394100.tar.gz',
-  '0.3.0.tar.gz',
-  '0.4.0.tar.gz',
-  '0.5.0.tar.gz',
-  '0.6.0.tar.gz',
-  '0.7.0.tar.gz',
-])('every key in %s has one kind and a readable value', async (packed) => {
-  const store = await openPackedStore(packed)
-  const stored = await listKeys(store)
-  expect(stored).not.toEqual([])
-  expect(stored.filter((at) => matchKinds(at).length !== 1)).toEqual([])
-  const { riak, blog, machine } = store
-  const scans = await scanStore({ ...machine, riak, site: blog.site, isFullScan: true })
-  expect(scans.flatMap(({ unreadable }) => unreadable)).toEqual([])
-})
-
-describe.each(Object.entries(generated))('the other records of %s', (release, values) => {
-  const open = () => openPackedStore(`${release}.tar.gz`, values.atMs + 60_000)
-
-  async function expectExportedRecords(blog: Blog): Promise<void> {
-    const { workingCopies } = blog
-    expect(await blog.posts.read(values.autosavedId)).toMatchObject({ status: 'draft' })
-    const autosaved = await workingCopies.readChanged(values.autosavedId, 'UTC')
-    expect(autosaved).toMatchObject({ values: records.autosavedDraft, writers: ['ann'] })
-
-    const { id } = await postAt(blog, 'kettle')
-    const copy = await workingCopies.readChanged(id, 'UTC')
-    expect(copy?.values).toMatchObject(records.workingCopy)
-    const snapshot = await workingCopies.readSnapshot(id, copy?.snapshots[0]?.id ?? '')
-    expect(snapshot?.changes).toMatchObject(records.snapshot)
-
-    const { subscribers } = await blog.subscribers.page({ limit: 10 })
-    expect(subscribers.toSorted((a, b) => a.email.localeCompare(b.email))).toMatchObject(
-      records.subscribers,
+test.each(Object.entries(generated))(
+  'the other records of %s are intact, a feed client continues from its cursor, and search loads or rebuilds its snapshot',
+  async (release, values) => {
+    const { blog, environment, machine } = await openPackedStore(
+      `${release}.tar.gz`,
+      values.atMs + 60_000,
     )
-    expect(await blog.otherSites.list()).toMatchObject([records.otherSite])
-  }
-
-  test('are restored from its export', async () => {
-    const { blog } = await newBlog()
-    onTestFinished(() => blog.stop())
-    await runTestRestore(blog, golden(`${release}.zip`))
-    await expectExportedRecords(blog)
-  })
-
-  test('are intact in its data folder', async () => {
-    const { blog } = await open()
-    await expectExportedRecords(blog)
+    await expectExportedRecords(blog, values)
     const { id } = await postAt(blog, 'kettle')
     expect((await blog.sessions.authenticate(values.session))?.account.name).toBe('ann')
     expect(await blog.newsletter.read()).toMatchObject({ isOn: true })
@@ -298,20 +301,14 @@ describe.each(Object.entries(generated))('the other records of %s', (release, va
     const attempts = release === '0.4.0' ? 3 : 2
     expect(recent.map(({ status }) => status)).toEqual(Array.from({ length: attempts }, () => 503))
     expect(recent.filter(({ type }) => type === 'webhook.test')).toHaveLength(1)
-  })
 
-  test('let a feed client continue from its cursor', async () => {
-    const { blog } = await open()
-    const { id } = await postAt(blog, 'apart')
+    const apart = await postAt(blog, 'apart')
     const { changes } = await until('the feed has caught up', 30_000, async () => {
       const page = await blog.changeLog.read({ audience: 'public', since: values.cursor, limit: 9 })
       return !page.hasMore && page
     })
-    expect(changes).toMatchObject([{ type: 'post', id }])
-  })
+    expect(changes).toMatchObject([{ type: 'post', id: apart.id }])
 
-  test('let search load or rebuild its snapshot', async () => {
-    const { blog, environment, machine } = await open()
     const file = atomicFile(searchSnapshotPath(environment))
     expect(await file.read()).toBeDefined()
     const search = searchOn(blog, { clock: machine.clock, file })
@@ -320,5 +317,5 @@ describe.each(Object.entries(generated))('the other records of %s', (release, va
     await until('the index is complete', 30_000, () => search.state().isComplete)
     const { results } = await search.find('boils', { offset: 0, limit: 10 })
     expect(results.map(({ post }) => post.slug)).toEqual(['kettle'])
-  })
-})
+  },
+)
