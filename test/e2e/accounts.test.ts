@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { FormBrowser } from '../support/form-browser.ts'
 import { type RunningServer, run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
 const password = 'a few good words'
 
@@ -15,62 +16,70 @@ function findSetupLink(server: RunningServer): string {
 describe('accounts', () => {
   const { env, remember, forget } = stage('accounts')
 
-  test(
-    'the setup link works once and expires on restart, and no secret appears in the' + ' debug log',
-    async () => {
-      const first = remember(await serve({ ...env(), LOG_LEVEL: 'debug' }))
-      const older = findSetupLink(first)
-      expect((await fetch(`${first.url}${older}`)).status).toBe(200)
-      await first.kill('SIGTERM')
-      forget(first)
+  test('the setup link works once, expires on restart and is not printed with RIAK_NODES, and no secret appears in the debug log', async () => {
+    const first = remember(await serve({ ...env(), LOG_LEVEL: 'debug' }))
+    const older = findSetupLink(first)
+    expect((await fetch(`${first.url}${older}`)).status).toBe(200)
+    const onCluster = remember(
+      run(['serve'], {
+        ...env(),
+        RIAK_NODES: `127.0.0.1:${first.pbPort}`,
+        SESSION_SECRET: 'x'.repeat(32),
+        PORT: '0',
+      }),
+    )
+    await until('the server has started', 60_000, () => /^Pages/m.test(onCluster.stdout()))
+    await onCluster.kill()
+    expect(onCluster.output()).not.toContain('setup?token')
+    await first.kill('SIGTERM')
+    forget(first)
 
-      const server = remember(await serve({ ...env(), LOG_LEVEL: 'debug' }))
-      const link = findSetupLink(server)
-      const token = link.split('=')[1] ?? ''
-      expect((await fetch(`${server.url}${older}`)).status).toBe(403)
-      const rusty = new FormBrowser(server.url)
-      const fields = { token, title: 'Ring', name: 'Rusty', password, again: password }
-      expect((await rusty.post('/admin/setup', fields)).headers.get('location')).toBe(
-        '/admin/posts/new?first',
-      )
-      expect(await (await rusty.get('/admin')).text()).toContain('Hello, Rusty')
-      expect((await rusty.post('/admin/setup', fields)).status).toBe(410)
+    const server = remember(await serve({ ...env(), LOG_LEVEL: 'debug' }))
+    const link = findSetupLink(server)
+    const token = link.split('=')[1] ?? ''
+    expect((await fetch(`${server.url}${older}`)).status).toBe(403)
+    const rusty = new FormBrowser(server.url)
+    const fields = { token, title: 'Ring', name: 'Rusty', password, again: password }
+    expect((await rusty.post('/admin/setup', fields)).headers.get('location')).toBe(
+      '/admin/posts/new?first',
+    )
+    expect(await (await rusty.get('/admin')).text()).toContain('Hello, Rusty')
+    expect((await rusty.post('/admin/setup', fields)).status).toBe(410)
 
-      const other = new FormBrowser(server.url)
-      const wrong = { name: 'rusty', password: 'mistyped secret' }
-      expect((await other.post('/admin/login', wrong)).status).toBe(401)
-      expect((await other.post('/admin/login', { name: 'rusty', password })).status).toBe(303)
-      expect((await other.get('/admin')).status).toBe(200)
-      const cookies = [...rusty.cookies(), ...other.cookies()]
-      await other.post('/admin/logout', {})
-      expect((await other.get('/admin')).status).toBe(303)
-      await server.kill('SIGTERM')
-      forget(server)
+    const other = new FormBrowser(server.url)
+    const wrong = { name: 'rusty', password: 'mistyped secret' }
+    expect((await other.post('/admin/login', wrong)).status).toBe(401)
+    expect((await other.post('/admin/login', { name: 'rusty', password })).status).toBe(303)
+    expect((await other.get('/admin')).status).toBe(200)
+    const cookies = [...rusty.cookies(), ...other.cookies()]
+    await other.post('/admin/logout', {})
+    expect((await other.get('/admin')).status).toBe(303)
+    await server.kill('SIGTERM')
+    forget(server)
 
-      const lines = [first, server].flatMap((each) => each.output().split('\n'))
-      const log = lines.filter((line) => line.startsWith('{')).join('\n')
-      expect(log).toContain('"user signed in"')
-      expect(log).toContain('/admin/login')
-      expect(cookies.length).toBeGreaterThan(2)
-      const secrets = [password, 'mistyped secret', token, older.split('=')[1] ?? '', ...cookies]
-      for (const secret of secrets.filter((each) => each !== '')) {
-        expect(log).not.toContain(secret)
-      }
-      // No setup link is printed once an account exists.
-      const again = remember(await serve(env()))
-      expect(again.output()).not.toContain('setup?token')
-    },
-    240_000,
-  )
+    const lines = [first, server].flatMap((each) => each.output().split('\n'))
+    const log = lines.filter((line) => line.startsWith('{')).join('\n')
+    expect(log).toContain('"user signed in"')
+    expect(log).toContain('/admin/login')
+    expect(cookies.length).toBeGreaterThan(2)
+    const secrets = [password, 'mistyped secret', token, older.split('=')[1] ?? '', ...cookies]
+    for (const secret of secrets.filter((each) => each !== '')) {
+      expect(log).not.toContain(secret)
+    }
+    // No setup link is printed once an account exists.
+    const again = remember(await serve(env()))
+    expect(again.output()).not.toContain('setup?token')
+  }, 240_000)
 
-  test('`ringpost author` adds, lists, updates and closes an account while the server runs', async () => {
+  test('`ringpost author` adds, lists, updates and closes an account while the server runs, and the administrator can download two exports at once', async () => {
     const server = remember(await serve(env()))
     const author = (args: readonly string[], input = ''): ReturnType<typeof runToEnd> =>
-      runToEnd(['author', ...args], env(), { input })
+      runInProcess(['author', ...args], env(), { input })
 
-    const added = await author(
-      ['add', 'Ana', '--role', 'author', '--display-name', 'Ana Lind'],
-      `${password}\n`,
+    const added = await runToEnd(
+      ['author', 'add', 'Ana', '--role', 'author', '--display-name', 'Ana Lind'],
+      env(),
+      { input: `${password}\n` },
     )
     expect([added.code, added.stdout]).toEqual([0, 'Added ana with the role author.\n'])
     expect(added.output).not.toContain(password)
@@ -87,6 +96,15 @@ describe('accounts', () => {
     })
     await ana.post('/admin/login', { name: 'ana', password })
     expect((await ana.get('/admin/settings')).status).toBe(200)
+
+    const download = async (): Promise<readonly [number, string]> => {
+      const response = await ana.post('/admin/export', {})
+      const bytes = Buffer.from(await response.arrayBuffer())
+      // A complete zip ends with the end-of-central-directory record.
+      return [response.status, bytes.subarray(-22, -18).toString('latin1')]
+    }
+    const completeZip = [200, 'PK\u0005\u0006']
+    expect(await Promise.all([download(), download()])).toEqual([completeZip, completeZip])
 
     await ana.post('/admin/tokens', { do: 'create', name: 'deploy', scope: 'read' })
     expect((await author(['sessions', 'ana'])).stdout.trim().split('\n')).toHaveLength(1)
@@ -120,24 +138,9 @@ describe('accounts', () => {
     ])
   }, 240_000)
 
-  test('two concurrent export downloads both return a complete zip', async () => {
-    const server = remember(await serve(env()))
-    await runToEnd(['author', 'add', 'ana', '--role', 'admin'], env(), { input: `${password}\n` })
-    const ana = new FormBrowser(server.url)
-    await ana.post('/admin/login', { name: 'ana', password })
-    const download = async (): Promise<readonly [number, string]> => {
-      const response = await ana.post('/admin/export', {})
-      const bytes = Buffer.from(await response.arrayBuffer())
-      // A complete zip ends with the end-of-central-directory record.
-      return [response.status, bytes.subarray(-22, -18).toString('latin1')]
-    }
-    const completeZip = [200, 'PK\u0005\u0006']
-    expect(await Promise.all([download(), download()])).toEqual([completeZip, completeZip])
-  }, 240_000)
-
   test('`ringpost author` reports invalid input with a message and an exit code', async () => {
     const author = (args: readonly string[], input = ''): ReturnType<typeof runToEnd> =>
-      runToEnd(['author', ...args], env(), { input })
+      runInProcess(['author', ...args], env(), { input })
     const runAuthor = async (
       args: readonly string[],
       input?: string,
@@ -167,23 +170,9 @@ describe('accounts', () => {
 
   test('after a restore, author add warns about a name that owns posts', async () => {
     const exported = fileURLToPath(new URL('../golden/blog/closed-account.zip', import.meta.url))
-    expect((await runToEnd(['import', exported], env())).output).toContain('closed accounts:')
+    expect((await runInProcess(['import', exported], env())).output).toContain('closed accounts:')
     const add = ['author', 'add', 'ann', '--role', 'admin']
-    const { code, output } = await runToEnd(add, env(), { input: `${password}\n` })
+    const { code, output } = await runInProcess(add, env(), { input: `${password}\n` })
     expect([code, output]).toEqual([0, expect.stringMatching(/ann owns \d+ posts from before/)])
-  }, 240_000)
-
-  test('no setup link is printed when RIAK_NODES is set', async () => {
-    const embedded = remember(await serve(env()))
-    expect(embedded.output()).toContain('setup?token')
-    const cluster = {
-      ...env(),
-      RIAK_NODES: `127.0.0.1:${embedded.pbPort}`,
-      SESSION_SECRET: 'x'.repeat(32),
-      PORT: '0',
-    }
-    const server = remember(run(['serve'], cluster))
-    await until('the server has started', 60_000, () => /^Pages/m.test(server.stdout()))
-    expect(server.output()).not.toContain('setup?token')
   }, 240_000)
 })

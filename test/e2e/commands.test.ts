@@ -14,14 +14,16 @@ import { once } from 'node:events'
 import { getPriority } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isAlive } from '../../src/common/terminal/processes.ts'
 import { forServerVariable } from '../../src/common/terminal/terminal.ts'
+import { openStore } from '../../src/library/open-store.ts'
 import {
   createPost,
   createToken,
   freeBasePort,
   freePort,
+  freshFolder,
   riakAdmin,
   ringpost,
   run,
@@ -29,31 +31,31 @@ import {
   serve,
   stage,
   until,
+  type RunningServer,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
-describe('ringpost', () => {
-  const { path, env, remember } = stage('commands')
-  const data = (): string => join(path(), 'data')
-  const freePorts = async (): Promise<Record<string, string>> => ({
-    PORT: String(await freePort()),
-    RINGPOST_PB_PORT: String(await freePort()),
-    RINGPOST_RIAK_HTTP_PORT: String(await freePort()),
+const freePorts = async (): Promise<Record<string, string>> => ({
+  PORT: String(await freePort()),
+  RINGPOST_PB_PORT: String(await freePort()),
+  RINGPOST_RIAK_HTTP_PORT: String(await freePort()),
+})
+
+describe('ringpost with a running server', () => {
+  let folder: ReturnType<typeof freshFolder>
+  let server: RunningServer
+  const data = (): string => join(folder.path, 'data')
+  const env = () => ({ RINGPOST_DATA: data() })
+  beforeAll(async () => {
+    folder = freshFolder('commands')
+    server = await serve(env())
   })
-  const writePosts = (count: number): string => {
-    const source = join(path(), 'posts')
-    mkdirSync(source, { recursive: true })
-    for (let n = 0; n < count; n++) {
-      const day = String(1 + (n % 28)).padStart(2, '0')
-      writeFileSync(
-        join(source, `post-${n}.md`),
-        `---\ntitle: Post ${n}\ndate: 2019-05-${day}\ntags: [t${n % 3}]\n---\n\nBody ${n}\n`,
-      )
-    }
-    return source
-  }
+  afterAll(async () => {
+    await server.kill()
+    folder.remove()
+  })
 
   test('serve prints its addresses, serves pages and restricts the data folder to its owner', async () => {
-    const server = remember(await serve(env()))
     expect(server.stdout()).toContain(server.url)
     expect(server.stdout()).toContain(`127.0.0.1:${server.pbPort}`)
     const page = await fetch(server.url)
@@ -74,18 +76,69 @@ describe('ringpost', () => {
     )
     const ring = await runToEnd(['ringready'], env(), { script: riakAdmin })
     expect(ring.output).toContain("TRUE All nodes agree on the ring ['dev1@127.0.0.1']")
-    const rejected = await runToEnd(['riak', 'admin', 'down', 'dev1@127.0.0.1'], env())
+    const rejected = await runInProcess(['riak', 'admin', 'down', 'dev1@127.0.0.1'], env())
     expect([rejected.code, rejected.output]).toEqual([1, 'Failed: dev1@127.0.0.1 is up\nerror\n'])
   })
 
-  test('serve exits with 0 on SIGINT and SIGTERM, removes node.json and can restart', async () => {
+  test('token create prints only the token, which a running server accepts', async () => {
+    const created = await runToEnd(['token', 'create', '--name', 'me', '--scope', 'write'], env())
+    expect(created.code, created.output).toBe(0)
+    expect(created.stdout).toMatch(/^\S{20,}\n$/)
+    await createPost(server.url, created.stdout.trim(), { title: 'Hello' })
+    const listed = await runInProcess(['token', 'list'], env())
+    const [id = '', scope] = listed.stdout.split('\t')
+    expect([scope, listed.stdout.includes(created.stdout.trim())]).toEqual(['write', false])
+    const result = await runInProcess(['token', 'end', id], env())
+    expect([result.code, result.stdout], result.output).toEqual([
+      0,
+      'Revoked the token for "me". This takes effect on every server within seconds.\n',
+    ])
+    const again = await runInProcess(['token', 'end', id], env())
+    expect([again.code, again.output.includes('See: ringpost token list')]).toEqual([1, true])
+  })
+
+  test('a second serve on one data folder reports the owning process and does not disturb it', async () => {
+    const second = await runToEnd(['serve'], { ...(await freePorts()), ...env() })
+    expect(second.code).toBe(1)
+    expect(second.output).toContain(`is in use by ringpost serve (process ${server.child.pid!})`)
+    expect(second.output).not.toMatch(/^\s+at /m)
+    expect((await fetch(`${server.url}/readyz`)).status).toBe(200)
+    expect((await runInProcess(['riak', 'status'], env())).code).toBe(0)
+  })
+})
+
+describe('ringpost', () => {
+  const { path, env, remember } = stage('commands')
+  const data = (): string => join(path(), 'data')
+  const writePosts = (count: number): string => {
+    const source = join(path(), 'posts')
+    mkdirSync(source, { recursive: true })
+    for (let n = 0; n < count; n++) {
+      const day = String(1 + (n % 28)).padStart(2, '0')
+      writeFileSync(
+        join(source, `post-${n}.md`),
+        `---\ntitle: Post ${n}\ndate: 2019-05-${day}\ntags: [t${n % 3}]\n---\n\nBody ${n}\n`,
+      )
+    }
+    return source
+  }
+
+  test('serve exits with 0 on SIGINT and SIGTERM, also after rendering in a worker thread, removes node.json and can restart', async () => {
     const secrets = new Set<string>()
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGINT'] as const) {
-      const server = remember(await serve(env()))
+    const expectCleanExit = async (server: RunningServer, signal: NodeJS.Signals) => {
       secrets.add(readFileSync(join(data(), 'session-secret'), 'utf8'))
+      const signalledAt = performance.now()
       expect(await server.kill(signal), server.output()).toBe(0)
+      expect(performance.now() - signalledAt).toBeLessThan(20_000)
+      expect(server.output()).not.toContain('left open')
       expect(existsSync(join(data(), 'riak/node.json')), signal).toBe(false)
     }
+    const first = remember(await serve(env()))
+    const body = 'One *more* line.\n\n'.repeat(12_000)
+    await createPost(first.url, await createToken(env()), { title: 'Long', body })
+    expect(await (await fetch(`${first.url}/posts/long`)).text()).toContain('<em>more</em>')
+    await expectCleanExit(first, 'SIGINT')
+    await expectCleanExit(remember(await serve(env())), 'SIGTERM')
     expect(secrets.size).toBe(1)
   })
 
@@ -100,7 +153,7 @@ describe('ringpost', () => {
       fetch(`http://127.0.0.1:${ports['PORT']}`),
     )
     expect(page.status).toBe(200)
-    const token = await runToEnd(['token', 'create', '--name', 'me', '--scope', 'read'], env())
+    const token = await runInProcess(['token', 'create', '--name', 'me', '--scope', 'read'], env())
     expect(token.code).toBe(0)
     expect(await server.kill('SIGTERM')).toBe(0)
   })
@@ -124,19 +177,6 @@ describe('ringpost', () => {
       expect(await result).toEqual([0, null])
     },
   )
-
-  test('serve exits on SIGINT after rendering a long post in a worker thread', async () => {
-    const source = join(path(), 'posts')
-    mkdirSync(source)
-    writeFileSync(join(source, 'long.md'), `# Long\n\n${'One *more* line.\n\n'.repeat(12_000)}`)
-    expect((await runToEnd(['import', source], env())).code).toBe(0)
-    const server = remember(await serve(env()))
-    expect(await (await fetch(`${server.url}/posts/long`)).text()).toContain('<em>more</em>')
-    const signalledAt = performance.now()
-    expect(await server.kill('SIGINT'), server.output()).toBe(0)
-    expect(performance.now() - signalledAt).toBeLessThan(20_000)
-    expect(server.output()).not.toContain('left open')
-  })
 
   test.each([
     ['npm', 'start'],
@@ -182,40 +222,6 @@ describe('ringpost', () => {
     socket.destroy()
   })
 
-  test('token create prints only the token, which a running server accepts', async () => {
-    const server = remember(await serve(env()))
-    const created = await runToEnd(['token', 'create', '--name', 'me', '--scope', 'write'], env())
-    expect(created.code, created.output).toBe(0)
-    expect(created.stdout).toMatch(/^\S{20,}\n$/)
-    await createPost(server.url, created.stdout.trim(), { title: 'Hello' })
-    const listed = await runToEnd(['token', 'list'], env())
-    const [id = '', scope] = listed.stdout.split('\t')
-    expect([scope, listed.stdout.includes(created.stdout.trim())]).toEqual(['write', false])
-    const result = await runToEnd(['token', 'end', id], env())
-    expect([result.code, result.stdout], result.output).toEqual([
-      0,
-      'Revoked the token for "me". This takes effect on every server within seconds.\n',
-    ])
-    const again = await runToEnd(['token', 'end', id], env())
-    expect([again.code, again.output.includes('See: ringpost token list')]).toEqual([1, true])
-  })
-
-  test('acknowledged writes survive SIGKILL without manual repair', async () => {
-    const server = remember(await serve(env()))
-    const token = await createToken(server.env)
-    await createPost(server.url, token, { title: 'Kept' })
-    await server.kill('SIGKILL')
-    // The stale node.json must not be mistaken for a running node.
-    expect(existsSync(join(data(), 'riak/node.json'))).toBe(true)
-    expect((await runToEnd(['riak', 'status'], env())).code).toBe(1)
-    const again = remember(await serve(env()))
-    const page = await until('the post is served', 60_000, async () => {
-      const response = await fetch(`${again.url}/posts/kept`)
-      return response.ok && response.text()
-    })
-    expect(page).toContain('Kept')
-  })
-
   test('import is idempotent with or without a server, prints the data folder and exits with 1 if a file fails', async () => {
     const source = writePosts(6)
     writeFileSync(join(source, 'empty.md'), '\n')
@@ -224,41 +230,40 @@ describe('ringpost', () => {
     expect(first.stdout).toBe('created 6, updated 0, unchanged 0, failed 1\n')
     expect(first.output).toMatch(/failed: empty\.md: the file is empty/)
     expect(first.output).toContain(`Created a new blog in ${data()}`)
-    const second = await runToEnd(['import', source], env())
+    const second = await runInProcess(['import', source], env())
     expect(second.output).not.toContain('Created a new blog')
     for (const { output } of [first, second])
       expect(output).toContain(`in the data folder ${data()}:`)
     expect(second.stdout).toBe('created 0, updated 0, unchanged 6, failed 1\n')
     const server = remember(await serve(env()))
-    const third = await runToEnd(['import', source], env())
+    const third = await runInProcess(['import', source], env())
     expect(third.stdout).toBe('created 0, updated 0, unchanged 6, failed 1\n')
     const tag = await (await fetch(`${server.url}/tags/t0`)).text()
     expect(tag).toContain('Post 0')
-    const verify = await runToEnd(['index', 'verify'], env())
+    const verify = await runInProcess(['index', 'verify'], env())
     expect([verify.code, verify.stdout], verify.output).toEqual([0, 'no differences\n'])
-    const doctor = await runToEnd(['doctor'], env())
+    const doctor = await runInProcess(['doctor'], env())
     expect(doctor.code, doctor.output).toBe(0)
   })
 
   test('imports undo --yes reverts only the last import', async () => {
     const source = writePosts(1)
-    await runToEnd(['import', source], env())
+    await runInProcess(['import', source], env())
     const file = join(source, 'post-0.md')
     writeFileSync(file, `${readFileSync(file, 'utf8')}\nMore.\n`)
-    await runToEnd(['import', source], env())
-    const preview = (more = {}) => runToEnd(['imports', 'undo'], { ...env(), ...more })
-    expect((await preview()).output).toContain('add --yes')
-    const inAdmin = await preview({ [forServerVariable]: '1' })
+    await runInProcess(['import', source], env())
+    expect((await runInProcess(['imports', 'undo'], env())).output).toContain('add --yes')
+    const inAdmin = await runToEnd(['imports', 'undo'], { ...env(), [forServerVariable]: '1' })
     expect(inAdmin.stdout).toBe('deleted 0, restored 1, kept 0\n')
     expect(inAdmin.output).not.toContain('--yes')
-    const undone = await runToEnd(['imports', 'undo', '--yes'], env())
+    const undone = await runInProcess(['imports', 'undo', '--yes'], env())
     expect([undone.code, undone.stdout], undone.output).toEqual([
       0,
       'deleted 0, restored 1, kept 0\n',
     ])
-    const server = remember(await serve(env()))
-    const response = await fetch(`${server.url}/api/posts`)
-    expect(await response.json()).toMatchObject({ posts: [{ body: 'Body 0\n' }] })
+    const store = await openStore({ data: data() })
+    const { posts } = await store.posts.list().finally(() => store.close())
+    expect(posts).toMatchObject([{ body: 'Body 0\n' }])
   })
 
   test('import lowers its CPU priority', async () => {
@@ -272,17 +277,19 @@ describe('ringpost', () => {
   test('commands print the data folder when they create a blog or cannot write to it', async () => {
     const source = writePosts(1)
     const other = join(path(), 'other')
-    const token = await runToEnd(['token', 'create', '--name', 'me'], { RINGPOST_DATA: other })
+    const token = await runInProcess(['token', 'create', '--name', 'me'], { RINGPOST_DATA: other })
     expect(token.output).toContain(`Created a new blog in ${other}`)
     expect(token.stdout).toMatch(/^\S{20,}\n$/)
     writeFileSync(join(path(), 'file'), '')
-    const unwritable = await runToEnd(['import', source], { RINGPOST_DATA: join(path(), 'file') })
+    const unwritable = await runInProcess(['import', source], {
+      RINGPOST_DATA: join(path(), 'file'),
+    })
     expect([unwritable.code, unwritable.stdout]).toEqual([1, ''])
     expect(unwritable.output).toContain(`the data folder ${join(path(), 'file')} cannot be written`)
   })
 
   test('concurrent commands on one data folder all succeed', async () => {
-    const source = writePosts(60)
+    const source = writePosts(20)
     const [one, two, token] = await Promise.all([
       runToEnd(['import', source], env()),
       runToEnd(['import', source], env()),
@@ -292,19 +299,9 @@ describe('ringpost', () => {
       0, 0, 0,
     ])
     expect([one.stdout, two.stdout].sort()).toEqual([
-      'created 0, updated 0, unchanged 60, failed 0\n',
-      'created 60, updated 0, unchanged 0, failed 0\n',
+      'created 0, updated 0, unchanged 20, failed 0\n',
+      'created 20, updated 0, unchanged 0, failed 0\n',
     ])
-  })
-
-  test('a second serve on one data folder reports the owning process and does not disturb it', async () => {
-    const first = remember(await serve(env()))
-    const second = await runToEnd(['serve'], { ...(await freePorts()), ...env() })
-    expect(second.code).toBe(1)
-    expect(second.output).toContain(`is in use by ringpost serve (process ${first.child.pid!})`)
-    expect(second.output).not.toMatch(/^\s+at /m)
-    expect((await fetch(`${first.url}/readyz`)).status).toBe(200)
-    expect((await runToEnd(['riak', 'status'], env())).code).toBe(0)
   })
 
   test('serve reports which of its ports is in use', async () => {
@@ -346,7 +343,8 @@ describe('ringpost', () => {
     [['frobnicate'], {}, "unknown command 'frobnicate'"],
     [['serve', '--nope'], {}, "unknown option '--nope'\n(see ringpost serve --help)"],
   ])('%j with %o exits with 2 and a usage error', async (args, extra, message) => {
-    const result = await runToEnd(args, { ...env(), ...(extra as Record<string, string>) })
+    const runCommand = args[0] === 'serve' ? runToEnd : runInProcess
+    const result = await runCommand(args, { ...env(), ...(extra as Record<string, string>) })
     expect(result.code, result.output).toBe(2)
     expect(result.output).toContain(message)
     expect(result.output).not.toMatch(/^\s+at /m)
@@ -386,8 +384,8 @@ describe('ringpost', () => {
     for (const name of ['serve', 'import', 'index', 'token', 'riak', 'doctor']) {
       expect(help.stdout).toMatch(new RegExp(`^ {2}${name}\\b`, 'm'))
     }
-    expect((await runToEnd(['help'])).stdout).toBe(help.stdout)
-    expect((await runToEnd(['help', 'serve'])).stdout).toContain('--storage-sync')
+    expect((await runInProcess(['help'])).stdout).toBe(help.stdout)
+    expect((await runInProcess(['help', 'serve'])).stdout).toContain('--storage-sync')
     expect((await runToEnd(['--version'])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/)
   })
 

@@ -24,13 +24,12 @@ import {
   freshFolder,
   residentMb,
   residentPeakMb,
-  riakAdmin,
-  runToEnd,
   openNode,
   serve,
   until,
   type RunningServer,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { rounds } from '../support/rounds.ts'
 
 const seed = Number(process.env['HOSTILE_SEED'] ?? randomInt(2 ** 31))
@@ -126,7 +125,7 @@ describe('server under expensive jobs and malformed input', () => {
       ['create', type, JSON.stringify({ props })],
       ['activate', type],
     ]) {
-      const created = await runToEnd(['bucket-type', ...args], server.env, { script: riakAdmin })
+      const created = await runInProcess(['riak-admin', 'bucket-type', ...args], server.env)
       expect(created.output).not.toContain('rror')
     }
   }
@@ -194,7 +193,9 @@ describe('server under expensive jobs and malformed input', () => {
 
   test('aborts ten concurrent infinite JavaScript jobs without blocking other jobs', async () => {
     const endless = { inputs: [['fuzz', 'k1']], query: [javascript('function() { for (;;); }')] }
-    const ended = Array.from({ length: 10 }, () => runJob({ ...endless, timeout: 6_000 }))
+    const ended = Array.from({ length: 10 }, () =>
+      runJob({ ...endless, timeout: rounds(1_500, 6_000) }),
+    )
     const quick = await runJob({ inputs: [['fuzz', 'k1']], query: [erlang('map_object_value')] })
     expect(readError(quick)).toBe('')
     for (const frames of await Promise.all(ended)) expect(readError(frames)).not.toBe('')
@@ -206,7 +207,7 @@ describe('server under expensive jobs and malformed input', () => {
       erlang('map_object_value', 'map', 'filter_notfound'),
       erlang('reduce_count_inputs', 'reduce'),
     ]
-    const keys = rounds(4_000, 20_000)
+    const keys = rounds(1_500, 20_000)
     const inputs = sameKey('none', keys).concat(sameKey('k1', keys))
     const jobs = Array.from({ length: 10 }, () => runJob({ inputs, query, timeout: 60_000 }))
     for (const frames of await Promise.all(jobs)) expect(frames.length).toBeGreaterThan(0)

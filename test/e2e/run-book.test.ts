@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
+import { bucketTypes } from '../../buckets/bucket-types.ts'
 import helpTexts from '../../src/embedded/console/help-texts.json' with { type: 'json' }
 import {
   addEmbeddedAdmin,
@@ -14,6 +15,7 @@ import {
 } from '../support/cluster-scripts.ts'
 import { whyNoErlang } from '../support/erlang-jobs.ts'
 import { freeBasePort, freshFolder, run, runToEnd, until, type Run } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
 const read = (path: string): string =>
   readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
@@ -151,8 +153,12 @@ describe('runbook commands on an embedded node', () => {
 
   const sh = (command: string): ReturnType<MockCommands['shell']> => commands.shell(command, env)
 
-  test('every riak admin command succeeds unless it needs several nodes', () => {
-    const failed = adminCommands.filter((command) => sh(`riak admin ${command}`).code !== 0)
+  test('every riak admin command succeeds unless it needs several nodes', async () => {
+    const failed: string[] = []
+    for (const command of adminCommands) {
+      const result = await runInProcess(['riak', 'admin', ...command.split(' ')], env)
+      if (result.code !== 0) failed.push(command)
+    }
     expect(failed.sort()).toEqual(multiNodeCommands)
   })
 
@@ -165,11 +171,22 @@ describe('runbook commands on an embedded node', () => {
     expect(readdirSync(backups)).toEqual(['blog.zip'])
   })
 
-  test.each(findInCode(/^((?:npx ringpost .* \| )?cluster\/[a-z-]+\.sh(?: --check)?)$/gm))(
+  const outputs: Readonly<Record<string, RegExp>> = {
+    'npx ringpost riak bucket-types | cluster/bucket-types.sh': new RegExp(
+      `^${bucketTypes.map(({ type }) => `${type} is active and correctly configured\n`).join('')}$`,
+    ),
+    'cluster/health.sh': /dev1@127\.0\.0\.1: Ringpost, .*eleveldb_backend.*\nhealthy\n$/,
+    'cluster/wait-settled.sh': /^settled after \d+ s\n$/,
+    'cluster/install-module.sh': /has the module built in/,
+  }
+  const scriptCalls = findInCode(/^((?:npx ringpost .* \| )?cluster\/[a-z-]+\.sh(?: --check)?)$/gm)
+
+  test.each([...new Set([...scriptCalls, ...Object.keys(outputs)])])(
     '%s exits with 0',
     (command) => {
-      const { code: exitCode, stderr } = sh(command)
+      const { code: exitCode, stdout, stderr } = sh(command)
       expect([exitCode, stderr]).toEqual([0, ''])
+      if (command in outputs) expect(stdout).toMatch(outputs[command]!)
     },
   )
 })
