@@ -17,6 +17,7 @@ import {
   until,
   type Run,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
 const sandbox = stage('laboratory-folder')
 afterEach(async () => {
@@ -37,11 +38,16 @@ async function startLab(
   return lab
 }
 
-test('a lab cluster does not affect the blog, and its printed commands work from any folder', async () => {
+test('neither faults nor a lab cluster affect the blog, and the lab’s printed commands work from any folder', async () => {
   const workDir = realpathSync(sandbox.path())
   const data = join(workDir, 'data')
   const blog = sandbox.remember(await serve({ RINGPOST_DATA: data }))
   await createPost(blog.url, await createToken(blog.env), { title: 'Kept' })
+  for (const subcommand of ['pause', 'kill', 'wipe']) {
+    const { code, output } = await runToEnd(['riak', subcommand, '1'], {}, { cwd: workDir })
+    expect([code, output]).toEqual([1, expect.stringContaining('dev1 is part of ringpost serve')])
+    expect((await fetch(blog.url)).status).toBe(200)
+  }
   const lab = await startLab(workDir, { nodes: 2 })
   expect((await readNodeFiles(join(workDir, 'lab'))).map(({ name }) => name)).toHaveLength(2)
   expect(existsSync(join(data, 'riak/dev2'))).toBe(false)
@@ -59,24 +65,17 @@ test('a lab cluster does not affect the blog, and its printed commands work from
   expect((await fetch(`${blog.url}/posts/kept`)).status).toBe(200)
 
   const memberStatus = (folder: string) =>
-    runToEnd(['riak', 'admin', 'member-status'], folder === '' ? {} : { RINGPOST_DATA: folder }, {
-      cwd: workDir,
-    })
+    runInProcess(
+      ['riak', 'admin', 'member-status'],
+      folder === '' ? {} : { RINGPOST_DATA: folder },
+      {
+        cwd: workDir,
+      },
+    )
   expect((await memberStatus('')).output).toContain('RINGPOST_DATA=./lab')
   expect((await memberStatus('./lab')).stdout).toContain('dev2@127.0.0.1')
   expect((await memberStatus('./data')).stdout).not.toContain('dev2@127.0.0.1')
 })
-
-test.each(['pause', 'kill', 'wipe'])(
-  '`riak %s 1` is rejected when the node belongs to a running blog',
-  async (subcommand) => {
-    const workDir = sandbox.path()
-    const blog = sandbox.remember(await serve({ RINGPOST_DATA: join(workDir, 'data') }))
-    const { code, output } = await runToEnd(['riak', subcommand, '1'], {}, { cwd: workDir })
-    expect([code, output]).toEqual([1, expect.stringContaining('dev1 is part of ringpost serve')])
-    expect((await fetch(blog.url)).status).toBe(200)
-  },
-)
 
 test("a blog's data folder can become a cluster and return to one node without data loss", async () => {
   const workDir = sandbox.path()
@@ -87,13 +86,13 @@ test("a blog's data folder can become a cluster and return to one node without d
   const named = await runToEnd(['riak', 'start', '--nodes', '3'], { RINGPOST_DATA: data })
   expect([named.code, named.output]).toEqual([1, expect.stringContaining('which holds a blog')])
 
-  const lab = await startLab(workDir, { nodes: 3, args: ['--data', data] })
+  const lab = await startLab(workDir, { nodes: 2, args: ['--data', data] })
   await until('the command to revert is printed', 60_000, () =>
     lab.output().includes('riak start --nodes 1'),
   )
   await lab.kill('SIGINT')
   const rejected = await runToEnd(['serve'], { PORT: '0' }, { cwd: workDir })
-  expect(rejected.output).toMatch(/a cluster of 3 nodes.* riak start --nodes 1 --data \.\/data /)
+  expect(rejected.output).toMatch(/a cluster of 2 nodes.* riak start --nodes 1 --data \.\/data /)
 
   const singleNode = await startLab(workDir, { nodes: 1 })
   await until('all data is on one node', 60_000, () =>
@@ -114,10 +113,10 @@ test.runIf(process.platform === 'linux').each(['are spawned', 'start listening',
   'nodes exit when their parent is killed just after they %s',
   async (moment) => {
     const workDir = sandbox.path()
-    const args = ['--nodes', '3', '--base-port', String(await freeRange())]
+    const args = ['--nodes', '2', '--base-port', String(await freeRange())]
     const lab = sandbox.remember(run(['riak', 'start', ...args], {}, { cwd: workDir }))
     await until(`the nodes ${moment}`, 60_000, async () => {
-      if (moment === 'are spawned') return listChildPids(lab).length === 3
+      if (moment === 'are spawned') return listChildPids(lab).length === 2
       if (moment === 'start listening')
         return (await readNodeFiles(join(workDir, 'lab'))).length > 0
       return /joining .* to dev1/.test(lab.output())

@@ -8,13 +8,13 @@ import { blogOn } from '../support/open-blog.ts'
 import { connect } from '../support/riak-client.ts'
 import {
   createToken,
-  runToEnd,
   openNode,
   serve,
   stage,
   until,
   type RunningServer,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { writeTemplates } from '../support/template-folder.ts'
 import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
@@ -53,7 +53,7 @@ describe('several sites on one server', () => {
       ),
     )
     const runCommand = async (args: readonly string[], input = ''): Promise<string> => {
-      const { code, output } = await runToEnd(args, server.env, { input })
+      const { code, output } = await runInProcess(args, server.env, { input })
       expect(code, output).toBe(0)
       return output
     }
@@ -76,7 +76,7 @@ describe('several sites on one server', () => {
       expect(commandOutput).not.toContain('is not served yet')
       await runCommand(['author', 'add', 'ada', '--role', 'admin', '--site', site], `${password}\n`)
     }
-    const mistyped = await runToEnd(['author', 'list', '--site', 'gradn'], server.env)
+    const mistyped = await runInProcess(['author', 'list', '--site', 'gradn'], server.env)
     expect([mistyped.code, mistyped.output]).toEqual([
       2,
       expect.stringContaining('available sites: blog, garden'),
