@@ -2,7 +2,8 @@
 import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { run, serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { rounds, variants } from '../support/rounds.ts'
 
 const posts = rounds(120, 300)
@@ -48,7 +49,7 @@ describe('WordPress import', () => {
       expect(await importing.kill()).toBe('SIGKILL')
       forget(importing)
     }
-    const last = await runToEnd(['import', source()], env())
+    const last = await runInProcess(['import', source()], env())
     expect(last.code, last.output).toBe(0)
     expect(last.stdout, 'the killed runs stored some posts').not.toContain(`created ${posts},`)
     const [, created, updated, unchanged, failed] = (
@@ -56,7 +57,7 @@ describe('WordPress import', () => {
     ).map(Number)
     expect([(created ?? 0) + (unchanged ?? 0), updated, failed]).toEqual([posts, 0, 0])
 
-    const verified = await runToEnd(['index', 'verify'], env())
+    const verified = await runInProcess(['index', 'verify'], env())
     expect(verified.stdout, verified.output).toBe('no differences\n')
     const server = remember(await serve(env()))
     const titles = async (): Promise<readonly string[]> => {
@@ -81,7 +82,7 @@ describe('WordPress import', () => {
   test('exits with 1 for a truncated export and with 2 for a file that is not an export', async () => {
     const xml = buildExport(3)
     writeFileSync(source(), xml.slice(0, xml.indexOf('Post 2') + 100))
-    const truncated = await runToEnd(['import', source()], env())
+    const truncated = await runInProcess(['import', source()], env())
     expect([truncated.code, truncated.stdout]).toEqual([
       1,
       'created 2, updated 0, unchanged 0, failed 1\n',
@@ -89,16 +90,16 @@ describe('WordPress import', () => {
     expect(truncated.output).toContain('failed: "Post 2": the file ends in the middle of it')
     expect(truncated.output).toContain('the export is truncated')
     writeFileSync(source(), '<html><body>Are you sure you want to do this?</body></html>')
-    const notAnExport = await runToEnd(['import', '--format', 'wxr', source()], env())
+    const notAnExport = await runInProcess(['import', '--format', 'wxr', source()], env())
     expect([notAnExport.code, notAnExport.stdout]).toEqual([2, ''])
     expect(notAnExport.output).toContain('is not a WordPress or Blogger export')
   }, 60_000)
 
   test('--dry-run reports the same counts and writes nothing', async () => {
     writeFileSync(source(), buildExport(3))
-    const dry = await runToEnd(['import', '--dry-run', source()], env())
+    const dry = await runInProcess(['import', '--dry-run', source()], env())
     expect([dry.code, dry.stdout]).toEqual([0, 'created 3, updated 0, unchanged 0, failed 0\n'])
-    const real = await runToEnd(['import', source()], env())
+    const real = await runInProcess(['import', source()], env())
     expect([real.code, real.stdout]).toEqual([0, 'created 3, updated 0, unchanged 0, failed 0\n'])
   }, 60_000)
 })
