@@ -118,17 +118,15 @@ describe.skipIf(whyNoErlang !== undefined)(
       expect(stderr).toContain(`{make_folder,"${path}"}`)
     })
 
-    test('installs on reachable members and exits with 1 if one is down', () => {
-      const { code, stdout, stderr } = install({ MEMBERS: 'dev2@127.0.0.1' })
-      expect(code).toBe(1)
-      expect(stdout).toContain('nonode@nohost: installed')
-      expect(stderr).toContain('dev2@127.0.0.1 (valid): is not responding; run this again')
-    })
-
-    test('install-module.sh does not report a node that is down as lacking the module', () => {
+    test('installs on reachable members, exits with 1 if one is down, and does not report that it lacks the module', () => {
       const down = { MEMBERS: 'dev2@127.0.0.1' }
       expect(install(down, '--check').stderr).toContain('1 of the members lack this module')
-      install()
+      const installed = install(down)
+      expect(installed.code).toBe(1)
+      expect(installed.stdout).toContain('nonode@nohost: installed')
+      expect(installed.stderr).toContain(
+        'dev2@127.0.0.1 (valid): is not responding; run this again',
+      )
       const { code, stderr } = install(down, '--check')
       expect(code).toBe(1)
       expect(stderr).toContain('could not confirm the module on dev2@127.0.0.1')

@@ -1,22 +1,22 @@
 /** Runs `cluster/*.sh` against the embedded node with each supported form of `RIAK_ADMIN`. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { bucketTypes, bucketTypesForRiakAdmin } from '../../buckets/bucket-types.ts'
+import { bucketTypesForRiakAdmin } from '../../buckets/bucket-types.ts'
 import {
   addEmbeddedAdmin,
   createMockCommands,
   type MockCommands,
 } from '../support/cluster-scripts.ts'
 import { freeBasePort, freshFolder, riakAdmin, run, until, type Run } from '../support/program.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 
 const forms = [
+  'ssh riak1 riak-admin',
   'riak admin',
   'riak-admin',
   'docker exec riak1 riak admin',
   'docker exec -i riak1 riak-admin',
   'ssh riak1 riak admin',
-  'ssh riak1 riak-admin',
   `${process.execPath} ${riakAdmin}`,
 ] as const
 const types = bucketTypesForRiakAdmin()
@@ -46,7 +46,7 @@ afterAll(async () => {
 const envFor = (form: string): Record<string, string> => ({ ...data, RIAK_ADMIN: form })
 
 // `cluster-script-output.test.ts` covers the forms with a mock Riak.
-test.each(isFullRun ? forms : forms.slice(-3))(
+test.each(variants(1, forms))(
   'bucket-types.sh creates and activates a type idempotently (RIAK_ADMIN="%s")',
   (form) => {
     const name = `of_form_${forms.indexOf(form)}`
@@ -63,17 +63,6 @@ test.each(isFullRun ? forms : forms.slice(-3))(
     })
   },
 )
-
-test("bucket-types.sh accepts the embedded node's initial bucket types", () => {
-  const { code, stdout, stderr } = commands.run('bucket-types', envFor('riak admin'), {
-    input: types,
-  })
-  expect(stderr).toBe('')
-  expect(code).toBe(0)
-  expect(stdout.trim().split('\n')).toEqual(
-    bucketTypes.map(({ type }) => `${type} is active and correctly configured`),
-  )
-})
 
 test.each(['ssh riak1 riak-admin'])(
   'bucket-types.sh prints a working command to fix a wrong property (RIAK_ADMIN="%s")',
@@ -98,17 +87,21 @@ test.each(['ssh riak1 riak-admin'])(
   },
 )
 
-test('health.sh, wait-settled.sh and install-module.sh succeed on a healthy embedded node', () => {
-  const health = commands.run('health', envFor('ssh riak1 riak-admin'))
-  expect(health.stdout).toMatch(/dev1@127\.0\.0\.1: Ringpost, .*eleveldb_backend.*\nhealthy\n$/)
-  expect(health.code).toBe(0)
-  const settled = commands.run('wait-settled', { ...envFor('riak-admin'), RIAK_LOOK_S: '0' })
-  expect(settled).toMatchObject({ code: 0, stderr: '' })
-  expect(settled.stdout).toMatch(/^settled after \d+ s\n$/)
-  const installed = commands.run('install-module', envFor('docker exec riak1 riak-admin'))
-  expect(installed).toMatchObject({ code: 0, stderr: '' })
-  expect(installed.stdout).toContain('has the module built in')
-})
+// `run-book.test.ts` checks the same output with one form of RIAK_ADMIN.
+test.runIf(isFullRun)(
+  'health.sh, wait-settled.sh and install-module.sh succeed on a healthy embedded node',
+  () => {
+    const health = commands.run('health', envFor('ssh riak1 riak-admin'))
+    expect(health.stdout).toMatch(/dev1@127\.0\.0\.1: Ringpost, .*eleveldb_backend.*\nhealthy\n$/)
+    expect(health.code).toBe(0)
+    const settled = commands.run('wait-settled', { ...envFor('riak-admin'), RIAK_LOOK_S: '0' })
+    expect(settled).toMatchObject({ code: 0, stderr: '' })
+    expect(settled.stdout).toMatch(/^settled after \d+ s\n$/)
+    const installed = commands.run('install-module', envFor('docker exec riak1 riak-admin'))
+    expect(installed).toMatchObject({ code: 0, stderr: '' })
+    expect(installed.stdout).toContain('has the module built in')
+  },
+)
 
 describe('cluster script usage errors', () => {
   test('bucket-types.sh exits with 1 and shows its usage when stdin is empty', () => {

@@ -6,6 +6,7 @@ import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import { openClusterNode } from '../support/listening-node.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { createToken, freePort, runToEnd, serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { connect } from '../support/riak-client.ts'
 import { openRiak342, openRiakLike } from '../support/stub-riak-versions.ts'
 
@@ -75,7 +76,7 @@ describe('ringpost doctor', () => {
 
   test('uses RIAK_ADMIN in suggested commands', async () => {
     const node = await openClusterNode({ props: { posts: { allow_mult: false } } })
-    const result = await runToEnd(['doctor'], {
+    const result = await runInProcess(['doctor'], {
       ...env(),
       ...secret,
       RIAK_NODES: node,

@@ -72,7 +72,10 @@ beforeAll(() => {
 afterAll(remove)
 
 function runNode(...args: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync('node', args, { cwd: project, encoding: 'utf8' })
+  // The programs then compile the package only once.
+  const variables = { ...process.env, NODE_COMPILE_CACHE: join(project, 'compile-cache') }
+  const options = { cwd: project, env: variables, encoding: 'utf8' } as const
+  const { status, stdout, stderr } = spawnSync('node', args, options)
   expect(status, stdout + stderr).toBe(0)
   return stdout
 }

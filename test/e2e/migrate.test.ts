@@ -24,6 +24,7 @@ import {
   stage,
   until,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { connect } from '../support/riak-client.ts'
 import { fillRichBlog } from '../support/rich-blog.ts'
 import { findObjectsContaining } from '../support/stored-bytes.ts'
@@ -46,7 +47,7 @@ async function expectExit(
   variables = env(),
   input = '',
 ): Promise<string> {
-  const result = await runToEnd(args, variables, { input })
+  const result = await runInProcess(args, variables, { input })
   expect(result.code, result.output).toBe(code)
   return result.output
 }
@@ -115,7 +116,8 @@ test('migrates two sites despite a kill; passwords, passkeys, tokens and unsubsc
   await old.kill('SIGTERM')
   // The server's first sweep races with the fixture, and can leave a count that only its next sweep would correct.
   await expectExit(0, ['index', 'rebuild'])
-  const output = await expectExit(0, command)
+  const { code, output } = await runToEnd(command, env())
+  expect(code, output).toBe(0)
   const secretFile = join(path(), 'data', 'session-secret')
   const secret = readFileSync(secretFile, 'utf8').trim()
   expect(output).toContain('Verified: the target has every object of the source.')

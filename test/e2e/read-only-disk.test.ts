@@ -3,7 +3,8 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createPost, createToken, run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { createPost, createToken, serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { canMount, readOnly } from '../support/read-only-folder.ts'
 
 describe.skipIf(!canMount())('a blog on an unwritable disk', () => {
@@ -34,11 +35,11 @@ describe.skipIf(!canMount())('a blog on an unwritable disk', () => {
     expect(((await rejected.json()) as { detail: string }).detail).toContain(reason)
     expect(await (await fetch(`${blog.url}/readyz`)).json()).toMatchObject({ status: 'read-only' })
     for (const args of [['riak', 'admin', 'test'], ['doctor']]) {
-      const command = run(args, blog.env)
-      expect(await command.ended).toBe(1)
-      expect(command.output()).toContain(reason)
+      const command = await runInProcess(args, blog.env)
+      expect(command.code).toBe(1)
+      expect(command.output).toContain(reason)
     }
-    const saved = await runToEnd(['export', join(path(), 'saved')], blog.env)
+    const saved = await runInProcess(['export', join(path(), 'saved')], blog.env)
     expect(saved.code, saved.output).toBe(0)
     expect(saved.stdout).toContain('exported 1 post')
 

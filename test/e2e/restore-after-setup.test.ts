@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { FormBrowser } from '../support/form-browser.ts'
-import { runToEnd, serve, stage, until } from '../support/program.ts'
+import { serve, stage, until } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 import { newBlog, runTestExport } from '../support/round-trip.ts'
 
 const { path, remember } = stage('restore')
@@ -63,7 +64,7 @@ test.each([
     }
 
     expect(
-      (await runToEnd(['import', file], { RINGPOST_DATA: join(path(), 'command') })).code,
+      (await runInProcess(['import', file], { RINGPOST_DATA: join(path(), 'command') })).code,
     ).toBe(0)
     const command = await start('command')
     const pages = await readPages(command.url)

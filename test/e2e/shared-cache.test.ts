@@ -11,12 +11,12 @@ import {
   createToken,
   freePort,
   run,
-  runToEnd,
   openNode,
   serve,
   stage,
   until,
 } from '../support/program.ts'
+import { runInProcess } from '../support/run-in-process.ts'
 
 const purgeScript = fileURLToPath(new URL('../../cluster/purge-cache.js', import.meta.url))
 const password = 'a few good words'
@@ -87,10 +87,10 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
     test('shares public pages, never shares personal ones, and is purged by a webhook', async () => {
       const { first, nginx, post, purgePort, authorization, api, submit, waitForHit } =
         await setUp(3_600)
-      await runToEnd(['author', 'add', 'ada', '--role', 'admin'], first.env, {
+      await runInProcess(['author', 'add', 'ada', '--role', 'admin'], first.env, {
         input: `${password}\n`,
       })
-      await runToEnd(['site', 'add', 'garden', '--url', 'https://garden.example'], first.env)
+      await runInProcess(['site', 'add', 'garden', '--url', 'https://garden.example'], first.env)
       const readCookies = ({ headers }: Awaited<ReturnType<typeof submit>>) => ({
         cookie: (headers['set-cookie'] ?? []).map((line) => line.split(';')[0]).join('; '),
       })

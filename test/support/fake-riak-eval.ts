@@ -23,6 +23,9 @@ const mocked = {
   riak_kv_mrc_pipe: ['mapred/3'],
 }
 
+/** By default, idle schedulers busy-wait. */
+const withoutSpinning = '+S 1 +sbwt none +sbwtdcpu none +sbwtdio none'
+
 /** Compiles the fake before a suite. @returns the `evaluate` command of `addFakeAdmin` for a node's folder. */
 export function useFakeRiak(): (nodeFolder: string) => string {
   let code: string
@@ -45,5 +48,5 @@ export function useFakeRiak(): (nodeFolder: string) => string {
     return compiled.remove
   })
   return (nodeFolder) =>
-    `EXPRESSION="$2" NODE_FOLDER='${nodeFolder}' exec erl -noshell -noinput -pa '${code}' -run fake_riak main`
+    `EXPRESSION="$2" NODE_FOLDER='${nodeFolder}' exec erl ${withoutSpinning} -noshell -noinput -pa '${code}' -run fake_riak main`
 }
