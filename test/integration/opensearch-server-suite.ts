@@ -5,10 +5,13 @@ import { join } from 'node:path'
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 
+import { readEnvironment } from '../../src/assembly/startup/environment.ts'
+import { checkSearch } from '../../src/cli/commands/checks/search.ts'
 import { createAuthority } from '../support/certificates.ts'
 import type { OpenSearchNode } from '../support/opensearch-node.ts'
 import { startOpenSearchProxy } from '../support/opensearch-proxy.ts'
 import { createPost, createToken, runToEnd, serve, stage, until } from '../support/program.ts'
+import { realClock } from '../support/real-clock.ts'
 import { isFullRun } from '../support/rounds.ts'
 
 const waitMs = 180_000
@@ -33,7 +36,7 @@ const waitForTotal = (url: string, query: string, total: number) =>
     return found.total === total && found
   })
 
-async function checkSearch(
+async function runDoctor(
   env: Readonly<Record<string, string>>,
 ): Promise<{ findings: readonly string[]; output: string }> {
   const { stdout, output } = await runToEnd(['doctor', '--json'], env)
@@ -48,24 +51,11 @@ async function checkSearch(
   }
 }
 
-/** Drops connections instead of killing the node, whose restart takes longer than the rest of the test. */
-async function simulateCrashes({
-  url,
-}: OpenSearchNode): Promise<Pick<OpenSearchNode, 'url' | 'kill' | 'restart'>> {
-  const proxy = await startOpenSearchProxy(url)
-  onTestFinished(() => proxy.close())
-  return {
-    url: `http://127.0.0.1:${proxy.port}`,
-    kill: async () => void (proxy.intercept = () => 'down'),
-    restart: async () => void (proxy.intercept = () => undefined),
-  }
-}
-
 export function describeServerOnOpenSearch(getNode: () => OpenSearchNode): void {
   describe('the built server', () => {
     const fixture = stage('opensearch')
 
-    test('uses TLS and a password, and never prints the password', async () => {
+    test('uses TLS and a password that it never prints, accepts changes while OpenSearch is down, and then equals a rebuild', async () => {
       const folder = join(fixture.path(), 'certificates')
       mkdirSync(folder)
       const certificate = createAuthority(folder).issue('localhost')
@@ -74,43 +64,24 @@ export function describeServerOnOpenSearch(getNode: () => OpenSearchNode): void 
         login: 'blog:k1ng@fisher',
       })
       onTestFinished(() => proxy.close())
+      // CI drops connections instead of killing the node, whose restart takes longer than the rest of the test.
+      const node = isFullRun
+        ? getNode()
+        : {
+            kill: async () => void (proxy.intercept = () => 'down'),
+            restart: async () => void (proxy.intercept = () => undefined),
+          }
       const urlWith = (password: string) => ({
         RINGPOST_SEARCH_URL: `https://blog:${password}@localhost:${proxy.port}`,
       })
-      const untrusted = {
+      const env = {
         ...fixture.env(),
         ...urlWith('k1ng%40fisher'),
-        RINGPOST_SEARCH_PREFIX: 'tls',
-        LOG_LEVEL: 'debug',
+        NODE_EXTRA_CA_CERTS: join(folder, 'ca.pem'),
       }
-      const env = { ...untrusted, NODE_EXTRA_CA_CERTS: join(folder, 'ca.pem') }
+      const debug = { ...env, LOG_LEVEL: 'debug' }
       const token = await createToken(env)
-      const server = fixture.remember(await serve(env))
-      await createPost(server.url, token, { title: 'Otter' })
-      await waitForTotal(server.url, 'otter', 1)
-      proxy.intercept = () => 'down'
-      await until('the outage is logged', waitMs, () =>
-        server.output().includes('search indexing failed'),
-      )
-
-      const [badCertificate, badPassword] = [
-        await checkSearch(untrusted),
-        await checkSearch({ ...env, ...urlWith('k1ngs') }),
-      ]
-      expect(badCertificate.findings).toEqual([expect.stringContaining('NODE_EXTRA_CA_CERTS')])
-      expect(badPassword.findings).toEqual([
-        expect.stringContaining('check the username and password'),
-      ])
-      expect(server.output() + badCertificate.output + badPassword.output).not.toMatch(
-        /k1ng|YmxvZzp/,
-      )
-    })
-
-    test('accepts edits, an unpublish and an erasure while OpenSearch is down, and then equals a rebuild', async () => {
-      const node = isFullRun ? getNode() : await simulateCrashes(getNode())
-      const env = { ...fixture.env(), RINGPOST_SEARCH_URL: node.url }
-      const token = await createToken(env)
-      const { url } = fixture.remember(await serve(env))
+      const { url, output } = fixture.remember(await serve(debug))
       const posts = []
       for (let n = 0; n < 6; n++)
         posts.push(
@@ -143,9 +114,10 @@ export function describeServerOnOpenSearch(getNode: () => OpenSearchNode): void 
       expect([page.status, page.headers.has('retry-after')]).toEqual([503, true])
       expect(await page.text()).toContain('Search is temporarily unavailable')
       expect((await fetch(url)).status).toBe(200)
-      expect((await checkSearch(env)).findings).toEqual([
+      expect((await runDoctor(env)).findings).toEqual([
         expect.stringMatching(/^wrong: search is unavailable: cannot reach OpenSearch/),
       ])
+      await until('the outage is logged', waitMs, () => output().includes('search indexing failed'))
 
       await node.restart()
       const caughtUp = [await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]
@@ -158,9 +130,22 @@ export function describeServerOnOpenSearch(getNode: () => OpenSearchNode): void 
       expect([await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]).toEqual(
         caughtUp,
       )
-      expect((await checkSearch(env)).findings).toEqual([
+      expect((await runDoctor(env)).findings).toEqual([
         expect.stringMatching(/^ok: .* has 4 posts/),
       ])
+
+      // This process does not trust the certificate.
+      const badCertificate = JSON.stringify(
+        await checkSearch(readEnvironment(env), { clock: realClock() }),
+      )
+      expect(badCertificate).toContain('NODE_EXTRA_CA_CERTS')
+      const badPassword = await runDoctor({ ...debug, ...urlWith('k1ngs') })
+      expect(badPassword.findings).toEqual([
+        expect.stringContaining('check the username and password'),
+      ])
+      expect(output() + erasure.output + badCertificate + badPassword.output).not.toMatch(
+        /k1ng|YmxvZzp/,
+      )
     })
   })
 }

@@ -22,6 +22,7 @@ import {
   waitForHits,
   waitMs,
 } from '../contract/search.contract.ts'
+import { overrideLimits } from '../support/limits.ts'
 import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'
 import {
   hasOpenSearch,
@@ -54,12 +55,14 @@ describe.skipIf(!hasOpenSearch)(
     })
     afterAll(() => node.remove())
 
-    // Every rebuild waits for the next run of this job. The built server keeps the real interval.
+    // Every change, rebuild and retry waits for the next run of these jobs. The built server keeps the real intervals.
     beforeAll(() => {
-      const job = jobTable['sync-search-index']
-      const { everyMs } = job
-      Object.assign(job, { everyMs: 1_000 })
-      return () => void Object.assign(job, { everyMs })
+      const [sync, recent] = [jobTable['sync-search-index'], jobTable['index-recent-posts']]
+      const original = [{ ...sync }, { ...recent }]
+      const backoff = { firstMs: 100, maxMs: 400 }
+      Object.assign(sync, { everyMs: 300, backoff })
+      Object.assign(recent, { everyMs: 100, backoff })
+      return () => [sync, recent].forEach((job, at) => void Object.assign(job, original[at]))
     })
 
     /** What a server starts for one site. */
@@ -72,7 +75,7 @@ describe.skipIf(!hasOpenSearch)(
       const stop = async (): Promise<void> => {
         await Promise.all([search.stop(), feeder.stop()])
       }
-      onTestFinished(stop)
+      onTestFinished(() => stop().then(() => blog.stop()))
       search.start()
       feeder.start()
       const indexes = new SiteIndexes(alias, connection.sender({ timeoutMs: waitMs }))
@@ -157,6 +160,7 @@ describe.skipIf(!hasOpenSearch)(
       'reports search as unavailable while it is %s, logs that once, and recovers',
       async (fault) => {
         const { blog, proxy, search, log, url } = await startBehindProxy(['A'])
+        overrideLimits({ searchTimeoutMs: 500 })
         proxy.intercept = ({ path }) =>
           fault === 'hang' && !path.includes('_search?') ? 'down' : fault
         await publish(blog, { title: 'B', body: 'otter' })

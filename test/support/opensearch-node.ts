@@ -14,6 +14,9 @@ export const withoutOpenSearch = 'TEST_OPENSEARCH is not set'
 /** OpenSearch does not run as root. */
 const user = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined
 const startTimeoutMs = 280_000
+/** The optimising compiler, a concurrent collector and class verification cost a short run more than they save. */
+const shortRunOptions =
+  '-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC -XX:-AlwaysPreTouch -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
 
 export interface OpenSearchNode {
   readonly url: string
@@ -34,6 +37,7 @@ export async function startOpenSearch(
   } = {},
 ): Promise<OpenSearchNode> {
   const { heapMb = 384, settings } = options
+  const isShortRun = options.heapMb === undefined
   const folder = freshFolder('opensearch')
   const port = await freePort()
   const config = join(folder.path, 'config')
@@ -93,8 +97,7 @@ export async function startOpenSearch(
         OPENSEARCH_JAVA_HOME: join(prefix, 'lib/jvm'),
         OPENSEARCH_PATH_CONF: config,
         OPENSEARCH_TMPDIR: folder.path,
-        // Skipping the optimising compiler halves the startup time on a small machine.
-        OPENSEARCH_JAVA_OPTS: `-Xms${heapMb}m -Xmx${heapMb}m${options.heapMb === undefined ? ' -XX:TieredStopAtLevel=1' : ''}`,
+        OPENSEARCH_JAVA_OPTS: `-Xms${heapMb}m -Xmx${heapMb}m ${isShortRun ? shortRunOptions : ''}`,
       },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
