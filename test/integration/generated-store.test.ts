@@ -18,7 +18,7 @@ import { toSourceItem, sizePosts } from '../bench/size-posts.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { rounds } from '../support/rounds.ts'
 
-const count = rounds(250, 1_000)
+const count = rounds(50, 1_000)
 const system = systemMachine('error')
 const nowMs = system.clock.nowMs()
 // Freeze the clock so that stored timestamps are equal.

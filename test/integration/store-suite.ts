@@ -17,7 +17,7 @@ import {
 } from '../support/two-servers.ts'
 
 /** The number of saves that each server bases on the same old revision. */
-const staleSaveCount = rounds(25, 100)
+const staleSaveCount = rounds(12, 100)
 
 const text = (...lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('\n')
 

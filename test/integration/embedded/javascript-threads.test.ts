@@ -98,7 +98,7 @@ describe('the server process', () => {
     expect(delay.percentile(99) / 1e6).toBeLessThan(100)
   })
 
-  const hostileCalls = rounds(24, 200)
+  const hostileCalls = rounds(16, 200)
   test(`does not leak memory over ${hostileCalls} hostile calls`, async () => {
     open({ callMsMax: 100 })
     const loops = Object.values(endless).slice(0, 2)

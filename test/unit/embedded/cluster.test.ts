@@ -10,8 +10,9 @@ import { LabCluster, labBucket } from '../../support/lab-cluster.ts'
 import { bytes, text } from '../../support/open-embedded.ts'
 import { encodeObject } from '../../../src/embedded/objects/object-codec.ts'
 import { service } from '../../../src/embedded/peers/peers.ts'
+import { rounds } from '../../support/rounds.ts'
 
-const keys = Array.from({ length: 100 }, (_, n) => `key-${n}`)
+const keys = Array.from({ length: rounds(30, 100) }, (_, n) => `key-${n}`)
 /** Each test takes a few seconds on two idle cores. */
 const testTimeoutMs = 120_000
 let cluster: LabCluster

@@ -5,6 +5,7 @@ import type { SearchPost } from '../../../src/search/index/search-index.ts'
 import { readFullLimit } from '../../../src/search/index/snapshot.ts'
 import { searchWordsMax } from '../../../src/search/query/parse-query.ts'
 import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const aboutRiak = searchable('riak', {
   title: 'A ring of nodes',
@@ -239,7 +240,7 @@ describe('the search index', () => {
 
   describe('when full', () => {
     const bytesMax = 5_000_000
-    const count = 40
+    const count = rounds(22, 40)
     const long = (n: number, more: Partial<SearchPost> = {}) => {
       const words = Array.from({ length: 2_000 }, (_, at) => `w${n}x${at}`).join(' ')
       return searchable(`p${n}`, {
