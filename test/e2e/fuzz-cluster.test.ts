@@ -2,8 +2,8 @@
  * Fuzzes every port of a multi-process cluster, including the peer port. No node may crash or leak resources, and other
  * clients' data must stay intact.
  *
- * The seed is printed; `HOSTILE_SEED=n` reproduces a run. `HOSTILE_SECONDS=300` extends the default six seconds to five
- * minutes.
+ * Under `test:all`, the seed is random and printed; `HOSTILE_SEED=n` reproduces a run. `HOSTILE_SECONDS=300` extends the
+ * default six seconds to five minutes.
  */
 import { randomInt } from 'node:crypto'
 import { readFileSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs'
@@ -35,9 +35,9 @@ import {
   type Run,
 } from '../support/program.ts'
 import { connect } from '../support/riak-client.ts'
-import { rounds } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 
-const seed = Number(process.env['HOSTILE_SEED'] ?? randomInt(2 ** 31))
+const seed = Number(process.env['HOSTILE_SEED'] ?? (isFullRun ? randomInt(2 ** 31) : 1))
 const attackMs = Number(process.env['HOSTILE_SECONDS'] ?? rounds(6, 20)) * 1_000
 /** Well above the logged peaks, and well below what a leak would reach in minutes. */
 const residentMbMax = 1_000

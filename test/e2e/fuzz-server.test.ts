@@ -2,8 +2,8 @@
  * Sends expensive jobs and fuzzed frames and requests to the built server. It must keep serving pages with bounded
  * memory.
  *
- * The seed is printed; `HOSTILE_SEED=n` reproduces a run. `HOSTILE_SECONDS=300` extends the default six seconds to five
- * minutes.
+ * Under `test:all`, the seed is random and printed; `HOSTILE_SEED=n` reproduces a run. `HOSTILE_SECONDS=300` extends the
+ * default six seconds to five minutes.
  */
 import { randomInt } from 'node:crypto'
 import { connect } from 'node:net'
@@ -30,9 +30,9 @@ import {
   type RunningServer,
 } from '../support/program.ts'
 import { runInProcess } from '../support/run-in-process.ts'
-import { rounds } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 
-const seed = Number(process.env['HOSTILE_SEED'] ?? randomInt(2 ** 31))
+const seed = Number(process.env['HOSTILE_SEED'] ?? (isFullRun ? randomInt(2 ** 31) : 1))
 const attackMs = Number(process.env['HOSTILE_SECONDS'] ?? rounds(6, 20)) * 1_000
 /** Well above the logged peak, and well below what a leak or a fully buffered job would use. */
 const residentMbMax = 1_400
