@@ -3,7 +3,11 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { generatePlan, optionalWorkloads } from '../../src/testing/simulator/generate-plan.ts'
+import {
+  generatePlan,
+  optionalWorkloads,
+  type PlanOptions,
+} from '../../src/testing/simulator/generate-plan.ts'
 import { getWorkload, type Plan } from '../../src/testing/simulator/model/plan.ts'
 import { workloads } from '../../src/testing/simulator/workloads/registry.ts'
 import { isFullRun } from '../support/rounds.ts'
@@ -25,7 +29,7 @@ function writePlan(plan: Plan): string {
   return file
 }
 
-/** Faster tests, such as `wrong-clocks.test.ts`, cover the failures in the subfolder `long`. */
+/** Faster tests cover the failures in the subfolder `long`: see its README. */
 function listRegressions(): string[] {
   const folder = 'test/simulator/regressions'
   return readdirSync(folder, { recursive: isFullRun, encoding: 'utf8' })
@@ -36,27 +40,51 @@ function listRegressions(): string[] {
 /** Only `--faults data-loss` adds `completeness`. */
 const drawnWorkloads = [...workloads.keys()].filter((name) => name !== 'completeness')
 
-/** The recovery is most of a run's cost, so these plans share all workloads between them. */
-function generateCombinedPlans(count: number): Plan[] {
-  return Array.from({ length: count }, (_, index) => {
-    const share = optionalWorkloads.filter((_name, at) => at % count === index)
-    const topology = { nodes: 3, servers: 2, poorRing: index === 0 }
-    for (let stepCount = 120; ; stepCount += 10) {
-      const plan = generatePlan(index + 1, { ...topology, stepCount, workloads: share })
-      const exercised = plan.steps.map(getWorkload)
-      if (share.every((workload) => exercised.includes(workload))) return plan
-    }
-  })
+/** Generates a plan that has a step of each of the workloads. */
+function generateCombinedPlan(seed: number, share: readonly string[], options: PlanOptions): Plan {
+  for (let stepCount = 120; ; stepCount += 10) {
+    const plan = generatePlan(seed, {
+      nodes: 3,
+      servers: 2,
+      ...options,
+      stepCount,
+      workloads: share,
+    })
+    const exercised = plan.steps.map(getWorkload)
+    if (share.every((workload) => exercised.includes(workload))) return plan
+  }
+}
+
+/** The recovery is most of a run's cost, so one plan has all workloads. Some checks apply only to a settled cluster. */
+function generateCompletePlan(): Plan {
+  const faults = ['partition', 'one-way', 'loss', 'crash', 'wipe', 'skew']
+  const options = { poorRing: true, faults, duration: 120 }
+  return { ...generateCombinedPlan(1, optionalWorkloads, options), runsUntilSettled: true }
 }
 
 test(
-  'the simulator finds no violation in any workload, or in the plans of earlier failures',
+  'the simulator finds no violation in any workload or in the plans of earlier failures, and repeats a run exactly',
   { timeout },
   async () => {
-    const plans = generateCombinedPlans(3)
-    const exercised = plans.flatMap(({ steps }) => steps.map(getWorkload))
-    expect(new Set(exercised)).toEqual(new Set(drawnWorkloads))
-    await expectPlansToPass([...plans.map(writePlan), ...listRegressions()])
+    const plan = generateCompletePlan()
+    expect(new Set(plan.steps.map(getWorkload))).toEqual(new Set(drawnWorkloads))
+    const regressions = listRegressions()
+    const repeated = regressions.findIndex((file) => file.endsWith('/only-seed-leaves.json'))
+    const [, ...hashes] = await expectPlansToPass([writePlan(plan), ...regressions])
+    expect(await expectPlansToPass([regressions[repeated]!])).toEqual([hashes[repeated]])
+  },
+)
+
+// The test above runs every workload in CI.
+test.runIf(isFullRun)(
+  'the simulator finds no violation in a third of the workloads, with drawn faults and limits',
+  { timeout },
+  async () => {
+    const plans = [0, 1, 2].map((index) => {
+      const share = optionalWorkloads.filter((_name, at) => at % 3 === index)
+      return generateCombinedPlan(index + 1, share, { poorRing: index === 0 })
+    })
+    await expectPlansToPass(plans.map(writePlan))
   },
 )
 
@@ -72,7 +100,7 @@ test.runIf(isFullRun)(
   },
 )
 
-// `simulator.test.ts` compares the trace hashes of replayed failures.
+// The first test repeats one plan in CI, and `simulator.test.ts` compares the trace hashes of replayed failures.
 test.runIf(isFullRun)(
   'a seed of each workload has the same trace hash whatever ran before it',
   { timeout },
