@@ -60,14 +60,16 @@ describe('ringpost simulate', () => {
       '--workers',
       '1',
       '--from',
-      '6',
+      '12',
+      '--servers',
+      '2',
       ...partitioned,
       '--quorums',
       'strict',
     )
     expect(runs.map(({ seed, violations }) => [seed, violations])).toEqual([
-      [6, []],
-      [7, []],
+      [12, []],
+      [13, []],
     ])
     expect(unavailable).toBeGreaterThan(5)
     expect(code).toBe(0)
@@ -146,7 +148,7 @@ test.each([5, 1_800])('--duration %i spreads the steps over that time, in order'
 
 describe('ringpost simulate --scenario', () => {
   const example = 'examples/shopping-list.scenario.mjs'
-  const options = ['--seed', '2', '--nodes', '3', '--faults', 'partition']
+  const options = ['--seed', '9', '--nodes', '3', '--faults', 'partition']
 
   function writeScenario(source: string): string {
     const file = `${createTemporaryFolder()}/scenario.mjs`
@@ -190,7 +192,7 @@ describe('ringpost simulate --scenario', () => {
   test('shrinks and replays a failed assertion exactly, although the module has variables', async () => {
     const file = writeScenario(`let count = 0
       export default {
-        setUp: ({ server }) => server.store.posts.create({ title: 'Post', tags: ['tag'], status: 'published' }),
+        servers: 0,
         operations: { count({ random }) { if (++count === 3) throw new Error(random()) } },
       }`)
     const { failure } = await simulate(
@@ -217,7 +219,7 @@ describe('ringpost simulate --scenario', () => {
 
   test('prints the violation of the shrunk run', async () => {
     const file = writeScenario(
-      "export default { setUp: ({ server }) => server.store.posts.create({ title: 'Post', tags: ['tag'], status: 'published' }), operations: { fail() { throw new Error('no') } } }",
+      "export default { servers: 0, operations: { fail() { throw new Error('no') } } }",
     )
     const args = ['--scenario', file, ...options, '--duration', '5', '--shrink-runs', '2']
     const { stdout } = await ringpost(['simulate', ...args])
@@ -226,7 +228,7 @@ describe('ringpost simulate --scenario', () => {
 
   test('explains that a scenario cannot await a real timer', async () => {
     const file = writeScenario(
-      'export default { setUp: () => new Promise((done) => setTimeout(done)), operations: { none() {} } }',
+      'export default { servers: 0, setUp: () => new Promise((done) => setTimeout(done)), operations: { none() {} } }',
     )
     const { failure } = await simulate('--scenario', file, ...options, '--shrink-runs', '0')
     expect(failure.violations[0]!.cases[0]).toContain('cannot await real timers or I/O')
