@@ -62,7 +62,10 @@ describe.skipIf(!hasOpenSearch)(
       const backoff = { firstMs: 100, maxMs: 400 }
       Object.assign(sync, { everyMs: 300, backoff })
       Object.assign(recent, { everyMs: 100, backoff })
-      return () => [sync, recent].forEach((job, at) => void Object.assign(job, original[at]))
+      return () => {
+        Object.assign(sync, original[0])
+        Object.assign(recent, original[1])
+      }
     })
 
     /** What a server starts for one site. */

@@ -226,7 +226,7 @@ describe('search after a write', () => {
   test('indexes a bulk import incrementally and reports the backlog', async () => {
     const riak = memoryRiak()
     const count = 60
-    const heldReads = Promise.withResolvers<void>()
+    const heldReads = Promise.withResolvers<undefined>()
     let readCount = 0
     const local = await startServer(riak, {
       beforeGet: async (type) => {
@@ -240,7 +240,7 @@ describe('search after a write', () => {
       const state = local.search.state()
       return state.unread > 0 && state.posts > 0 && state
     })
-    heldReads.resolve()
+    heldReads.resolve(undefined)
     expect(behind.isComplete).toBe(false)
     expect(behind.posts + behind.unread).toBeLessThanOrEqual(count)
     await until('all are found', 15_000, () => local.search.state().posts === count)
