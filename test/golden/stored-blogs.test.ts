@@ -39,7 +39,7 @@ import {
 import { searchOn } from '../support/open-search.ts'
 import { freshFolder, until } from '../support/program.ts'
 import { runTestRestore, newBlog, sumCounts } from '../support/round-trip.ts'
-import { isFullRun, variants } from '../support/rounds.ts'
+import { variants } from '../support/rounds.ts'
 
 const golden = (name: string): string => fileURLToPath(new URL(`./blog/${name}`, import.meta.url))
 
@@ -202,9 +202,6 @@ async function expectExportedRecords(blog: Blog, values: Generated): Promise<voi
   expect(await blog.otherSites.list()).toMatchObject([records.otherSite])
 }
 
-/** The newest folder, and the oldest of each format, whose listings lack the most. */
-const repairedInCi = [newest, 'format-2.tar.gz', 'format-1.tar.gz']
-
 describe('a data folder that an earlier version wrote', () => {
   test.each(folders)(
     '%s is intact, has one kind and a readable value for each key, and has consistent listings',
@@ -223,7 +220,6 @@ describe('a data folder that an earlier version wrote', () => {
       const others = differences.filter(({ object }) => !object.includes('/author'))
       const behind = new Set(others.map((difference) => difference.id))
       expect([id, pictureHash]).toEqual(expect.arrayContaining([...behind]))
-      if (!isFullRun && !repairedInCi.includes(folder)) return
       await blog.sweeper.sweepOnce(0)
       await blog.jobs.rebuild()
       expect(await blog.jobs.verify()).toEqual([])
