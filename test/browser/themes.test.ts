@@ -87,8 +87,10 @@ describe.skipIf(!hasBrowser)('theme', () => {
           if (family !== undefined) fonts.add(family)
         })
         await page.addInitScript(watchShifts)
-        let turn = presetNames.indexOf(preset)
-        const defaultHome = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
+        const index = presetNames.indexOf(preset)
+        const defaultHome = homeNames[index % homeNames.length] ?? 'full'
+        // Two themes with the same home page start with different views.
+        let turn = index + Math.floor(index / homeNames.length)
         for (const home of isFullRun ? homeNames : new Set([defaultHome, 'front'])) {
           await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
           for (const path of home === 'full'

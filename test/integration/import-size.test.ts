@@ -21,9 +21,9 @@ import { blogOn } from '../support/open-blog.ts'
 import { openWxr } from '../../src/import-export/import/wordpress/wxr-source.ts'
 import { isFullRun, rounds } from '../support/rounds.ts'
 
-const posts = rounds(150, 2_400)
+const posts = rounds(600, 2_400)
 /** Posts between samples. Caches fill up before the first sample. */
-const sampleInterval = Math.min(posts, 600)
+const sampleInterval = 600
 
 /** Returns the heap usage in bytes after garbage collection. */
 function heapInUse(): number {
@@ -107,7 +107,6 @@ describe(`an import of ${posts} posts with three comments each`, () => {
     const costs = samples.map(
       ({ requests }, index) => (requests - (samples[index - 1]?.requests ?? 0)) / sampleInterval,
     )
-    expect(costs).not.toEqual([])
     expect(Math.max(...costs), costs.join(' ')).toBeLessThan(13)
   })
 

@@ -181,7 +181,7 @@ describe('a hostile client', () => {
     await expectServed()
   })
 
-  test('responses are not buffered for a client that does not read (1,000 gets of 100 KB)', async () => {
+  test('responses are not buffered for a client that does not read (2,000 gets of 100 KB)', async () => {
     const at = { bucket: text('b'), key: text('large') }
     const writer = await pbConnect(embedded.listener.port)
     writer.send(encodeFrame('RpbPutReq', { ...at, content: { value: Buffer.alloc(100_000, 1) } }))
@@ -191,11 +191,11 @@ describe('a hostile client', () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.socket.pause()
     const get = encodeFrame('RpbGetReq', at)
-    for (let i = 0; i < 1_000; i++) socket.send(get)
+    for (let i = 0; i < 2_000; i++) socket.send(get)
     await expectServed()
     expect(rssBytes() - before).toBeLessThan(64 * mebibyte)
     socket.socket.resume()
-    expect(await socket.read(1_000)).toHaveLength(1_000)
+    expect(await socket.read(2_000)).toHaveLength(2_000)
     socket.destroy()
   })
 

@@ -338,8 +338,6 @@ describe('a post page', () => {
       ['draft', 404],
       ['future', 404],
     ] as const) {
-      const types: string[] = []
-      fresh.blog.riak.hooks.beforeGet = ({ type }) => void types.push(type)
       const response = await fresh.get(`/posts/${slug}`)
       const html = await response.text()
       expect([slug, response.status]).toEqual([slug, status])

@@ -91,7 +91,7 @@ describe('XSS payloads on public pages', () => {
     }
   })
 
-  test.each(textCases)('are inert in previews and redisplayed forms: %s', async (_, n) => {
+  test.each(cases)('are inert in previews and redisplayed forms: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     const text = payloads[n] ?? ''
