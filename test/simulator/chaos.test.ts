@@ -4,9 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { bucketTypes } from '../../src/testing/bucket-types.ts'
-import { useExternalCluster } from '../../src/testing/simulator/chaos/clusters.ts'
 import { startRiak } from '../../src/embedded/testing/index.ts'
-import { isFullRun, rounds } from '../support/rounds.ts'
+import { rounds } from '../support/rounds.ts'
 import { createTemporaryFolder, ringpost } from './cli.ts'
 
 async function prepareCluster() {
@@ -18,7 +17,7 @@ async function prepareCluster() {
   onTestFinished(() => riak.stop())
   const log = `${createTemporaryFolder()}/log`
   const nodes = riak.nodes.map(({ host, pbPort }) => `${host}:${pbPort}`).join()
-  const run = (partition: string, ...args: string[]) =>
+  const run = (beforePartition: string, ...args: string[]) =>
     ringpost([
       'chaos',
       '--seconds',
@@ -26,7 +25,7 @@ async function prepareCluster() {
       '--riak',
       nodes,
       '--partition',
-      partition,
+      `${beforePartition}; echo partition {node} >> ${log}`,
       '--heal',
       `echo heal {node} >> ${log}`,
       ...args,
@@ -53,17 +52,17 @@ describe('ringpost chaos', () => {
 
   test('only prints the fault commands without --yes', async () => {
     const { log, run } = await prepareCluster()
-    expect(await run(`echo partition {node} >> ${log}`)).toMatchObject({
+    expect(await run('true')).toMatchObject({
       code: 2,
       stderr: expect.stringMatching(/echo partition \d.*echo heal \d.*--yes/s),
     })
     expect(existsSync(log)).toBe(false)
   })
 
-  test('heals and reports its results after two Ctrl-C during a partition command that then fails, and has written only to its own site', async () => {
+  test('heals and reports its results after two Ctrl-C during the partition command, and has written only to its own site', async () => {
     const { riak, log, run } = await prepareCluster()
     const { code, stdout, stderr } = await run(
-      `kill -INT $PPID; sleep 1.2; kill -INT $PPID; echo partition {node} >> ${log}; exit 7`,
+      'kill -INT $PPID; sleep 1.2; kill -INT $PPID',
       '--yes',
       '--html',
       `${log}.html`,
@@ -85,15 +84,7 @@ describe('ringpost chaos', () => {
     expect([...sites]).toEqual([/chaos-\w+/.exec(stderr)![0]])
   })
 
-  test('names a fault command that fails, with its exit code', async () => {
-    const cluster = useExternalCluster([], { partition: 'exit 7' })
-    await expect(cluster.run('partition', 1)).rejects.toThrow(
-      /--partition command .* \(exit code 7\)/,
-    )
-  })
-
-  // The two tests above cover the message and the heal in CI.
-  test.runIf(isFullRun)('heals after the partition command fails', async () => {
+  test('heals after the partition command fails', async () => {
     const { log, run } = await prepareCluster()
     expect(await run('exit 7', '--yes')).toMatchObject({
       code: 1,

@@ -1,20 +1,17 @@
-/** CPU time budgets for comparing two versions of a post at the size limit, or a third of it in CI. */
+/** CPU time budgets for comparing two versions of a post at the size limit. */
 
 import { expect, test } from 'vitest'
 
 import { compareMarkdown } from '../../support/compare-markdown.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
-import { rounds } from '../../support/rounds.ts'
-
-const scale = rounds(1 / 3, 1)
 
 test.each([
   ['short paragraphs', 'old words in a line\n\n'],
   ['long paragraphs', `${'old words in a line '.repeat(500)}\n\n`],
   ['one list', '- old item\n'],
-])('compares a long post of %s with changes throughout', async (_, piece) => {
-  const body = piece.repeat((900_000 * scale) / piece.length)
+])('compares 900 kB of %s with changes throughout', async (_, piece) => {
+  const body = piece.repeat(900_000 / piece.length)
   const start = cpuMs()
   expect(await compareMarkdown(body, body.replaceAll('old', 'new'))).not.toEqual([])
-  expect(cpuMs() - start).toBeLessThan(6_000 * scale)
+  expect(cpuMs() - start).toBeLessThan(6_000)
 })

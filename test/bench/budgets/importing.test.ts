@@ -1,7 +1,4 @@
-/**
- * CPU time budgets for converting pathological markup during an import. Where CI shortens an input, its budget shrinks
- * further, so that quadratic time still exceeds it.
- */
+/** CPU time budgets for converting pathological markup during an import. */
 
 import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
@@ -11,14 +8,13 @@ import { convertDialect } from '../../../src/import-export/import/text/dialects.
 import { rewriteProse } from '../../../src/import-export/import/text/literals.ts'
 import { convertPluginShortcodes } from '../../../src/import-export/import/old-blog/plugin-shortcodes.ts'
 import { restToMarkdown } from '../../../src/import-export/import/rest/rest-to-markdown.ts'
-import { rounds } from '../../support/rounds.ts'
 
 test.each(['<A {', '<A "', "<A '", '<A>', '</A>', '<A x={', '{/*', '{"', '<A b="c" ', '`<A>'])(
   'converts MDX that repeats %j',
   (piece) => {
     const before = cpuMs()
-    convertMdx(piece.repeat(rounds(100_000, 200_000)), [])
-    expect(cpuMs() - before).toBeLessThan(rounds(1_250, 5_000))
+    convertMdx(piece.repeat(200_000), [])
+    expect(cpuMs() - before).toBeLessThan(5_000)
   },
 )
 
@@ -29,22 +25,23 @@ test('converts thousands of unclosed admonitions', () => {
   expect(cpuMs() - startMs).toBeLessThan(5_000)
 })
 
-test.each([
-  '![](a',
-  '@[a](',
-  '](a b',
-  '](',
-  '==a',
-  '#a',
-  '* toc\n',
-  'a\n',
-  ' '.repeat(50),
-  '](a (b ',
-])('converts a post from another Markdown dialect that repeats %j', (part) => {
+test('converts long, repetitive posts from other Markdown dialects', () => {
   const startMs = cpuMs()
   const all = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
-  convertDialect(part.repeat(rounds(25_000, 100_000)), all)
-  expect(cpuMs() - startMs).toBeLessThan(rounds(1_000, 5_000))
+  for (const part of [
+    '![](a',
+    '@[a](',
+    '](a b',
+    '](',
+    '==a',
+    '#a',
+    '* toc\n',
+    'a\n',
+    ' '.repeat(50),
+    '](a (b ',
+  ])
+    convertDialect(part.repeat(100_000), all)
+  expect(cpuMs() - startMs).toBeLessThan(10_000)
 })
 
 test('converts thousands of unclosed HTML blocks', () => {
@@ -56,9 +53,9 @@ test('converts thousands of unclosed HTML blocks', () => {
 test('removes thousands of malformed shortcodes', () => {
   const startMs = cpuMs()
   for (const part of ['[a', '[a b=', '[/a', '[a_b] ', '[a b="1"] ', '[a b="1" '])
-    convertPluginShortcodes(part.repeat(rounds(70_000, 200_000)), () => [])
+    convertPluginShortcodes(part.repeat(200_000), () => [])
   convertPluginShortcodes(`[a${' b=1'.repeat(100_000)} c]`, () => [])
-  expect(cpuMs() - startMs).toBeLessThan(rounds(2_000, 10_000))
+  expect(cpuMs() - startMs).toBeLessThan(10_000)
 })
 
 test.each([
@@ -81,6 +78,6 @@ test.each([
   '`a <',
 ])('converts reStructuredText that repeats %j', (part) => {
   const from = cpuMs()
-  restToMarkdown(part.repeat(rounds(50_000, 100_000) / part.length))
-  expect(cpuMs() - from).toBeLessThan(rounds(2_500, 10_000))
+  restToMarkdown(part.repeat(100_000 / part.length))
+  expect(cpuMs() - from).toBeLessThan(10_000)
 })
