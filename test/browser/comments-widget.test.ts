@@ -7,7 +7,7 @@ import { serve } from '@hono/node-server'
 import { expect, onTestFinished, test } from 'vitest'
 
 import { basePath } from '../support/base-path.ts'
-import { openTestApp, writeToken, type TestApp } from '../support/test-app.ts'
+import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
 async function listen(fetch: TestApp['fetch']): Promise<string> {
@@ -87,7 +87,7 @@ test.skipIf(!hasBrowser)(
       return [
         await attempt({ headers: { 'if-none-match': etag } }),
         await attempt({ credentials: 'include' }),
-        await attempt({ headers: { authorization: `Bearer ${writeToken}` } }),
+        await attempt({ headers: { authorization: 'Bearer any' } }),
       ]
     }, `${blogUrl}/api/posts`)
     expect(outcomes).toEqual([304, 'blocked', 'blocked'])
