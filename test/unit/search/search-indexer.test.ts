@@ -225,25 +225,23 @@ describe('search after a write', () => {
 
   test('indexes a bulk import incrementally and reports the backlog', async () => {
     const riak = memoryRiak()
-    const count = 60
-    const heldReads = Promise.withResolvers<undefined>()
-    let readCount = 0
+    let isSlow = false
     const local = await startServer(riak, {
       beforeGet: async (type) => {
-        if (type === 'posts' && ++readCount > count / 2) await heldReads.promise
+        if (isSlow && type === 'posts') await new Promise((later) => setTimeout(later, 5))
       },
     })
     await waitUntilIndexed(local)
-    await seedPosts(riak, count)
+    isSlow = true
+    await seedPosts(riak, 300)
     const behind = await until('a backlog is reported', 10_000, async () => {
       await local.find('heron')
       const state = local.search.state()
       return state.unread > 0 && state.posts > 0 && state
     })
-    heldReads.resolve(undefined)
     expect(behind.isComplete).toBe(false)
-    expect(behind.posts + behind.unread).toBeLessThanOrEqual(count)
-    await until('all are found', 15_000, () => local.search.state().posts === count)
+    expect(behind.posts + behind.unread).toBeLessThanOrEqual(300)
+    await until('all are found', 15_000, () => local.search.state().posts === 300)
     await waitUntilIndexed(local)
     expect(local.search.state().unread).toBe(0)
   })
