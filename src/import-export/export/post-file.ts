@@ -35,6 +35,7 @@ import {
   formatRelation,
   relationSet,
 } from '../../../buckets/posts/fields/relations.ts'
+import { parseTime } from '../../common/validation/input-issues.ts'
 import type { PostView } from '../../store/blog/blog.ts'
 
 export type ExportedPost = PostFields & {
@@ -95,7 +96,7 @@ const frontMatterSchema = z.looseObject({
   title: z.string().optional(),
   date: z
     .string()
-    .refine((text) => !Number.isNaN(Date.parse(text)), 'is not a valid date')
+    .refine((text) => parseTime(text) !== undefined, 'must be a date such as 2026-11-23 10:00')
     .nullable()
     .optional(),
   slug: z.string().optional(),

@@ -82,6 +82,7 @@ export interface StoredSite extends Pick<
   | 'settingsVersion'
   | 'changeSettings'
   | 'declaredFields'
+  | 'timeZone'
   | 'removedFields'
   | 'hasConfiguredOrigins'
   | 'tagRedirects'
@@ -246,6 +247,8 @@ export function openSite(
   return {
     settings: read,
     settingsVersion: () => read().then(() => toSettingsVersion(last)),
+    timeZone: async () =>
+      ((await read().catch(ignoreStoreError)) ?? mergeIntoCache(undefined)).timeZone,
     lastSeen: () => last,
     remember: (value) => void mergeIntoCache(value),
     forget() {

@@ -12,10 +12,15 @@ import {
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
 import { reason, type Reason } from '../../../common/validation/faults.ts'
-import { isLocalTime, parseTime, type Issues } from '../../../common/validation/input-issues.ts'
+import {
+  isLocalTime,
+  parseTime,
+  toUtcTime,
+  type Issues,
+} from '../../../common/validation/input-issues.ts'
 import { toWellFormedJson } from '../../../common/encoding/json.ts'
 import { normaliseWebUrl, parseUrl, trimmedParts } from '../../../common/encoding/text.ts'
-import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
+import { wallMs } from '../../../common/time/time-zone.ts'
 
 /** Limits on the JSON size of a post's custom fields and on the length of a list. */
 const postDataBytesMax = 32_768
@@ -87,7 +92,7 @@ export function parseFieldValue(
   if (inputType === 'tick') return trimmed === 'yes'
   if (inputType === 'lines') return trimmedParts(trimmed, /\r\n?|\n/)
   if (inputType === 'number') return Number.isNaN(Number(trimmed)) ? trimmed : Number(trimmed)
-  return inputType === 'time' ? (localTimeToUtc(zone, trimmed) ?? trimmed) : trimmed
+  return inputType === 'time' ? (toUtcTime(trimmed, zone) ?? trimmed) : trimmed
 }
 
 /**

@@ -60,6 +60,7 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
       const withRights = sessionToken(headers) !== undefined
       // defence: admin-csrf
       checkSameSite(headers, web.links, { withRights })
+      await web.layoutCache.ensureSettings()
     }
     await web.layoutCache.load()
     await next()

@@ -52,7 +52,7 @@ export const workingCopyEndpoint: Endpoint = endpoint({
   statuses: { 200: 'The working copy. Without changes, it has the fields of the saved post.' },
   async run({ web, caller, id }) {
     // Custom fields are parsed according to the site's content types.
-    const [post] = await Promise.all([readVisible(web, id(), caller), web.layoutCache.settings()])
+    const [post] = await Promise.all([readVisible(web, id(), caller), web.layoutCache.load()])
     const { copy, isConfirmed } = await web.blog.workingCopies.open(post.id, post, getTimeZone(web))
     if (!isConfirmed) {
       throw new OperationError(

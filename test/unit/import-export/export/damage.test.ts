@@ -225,6 +225,29 @@ describe('importing an export', () => {
     })
   })
 
+  test('reads edited times in the time zone of the site', async () => {
+    const time = { type: 'string', format: 'date-time', title: 'Time' } as const
+    const schema = {
+      type: 'object',
+      title: 'Event',
+      properties: { starts: time, ends: time },
+    } as const
+    const kinds = [{ name: 'event', schema }]
+    await blog.changeSettings({ timeZone: 'America/New_York', kinds }, 'ann')
+    const input = { type: 'event', data: { ends: '2020-03-02' }, publishedAt: '2020-01-01T12:00Z' }
+    await blog.posts.save(postId, input, { ifMatch: '*', mode: 'change', by: 'ann' })
+    await runTestExport(blog, destination, { layout: 'markdown' })
+    const file = join(destination, 'posts', '2020-01-01-one', 'index.md')
+    const text = readFileSync(file, 'utf8').replace(/^date: .*/m, 'date: 2020-03-01')
+    writeFileSync(file, text.replace('data:', 'data:\n  starts: 2020-03-01 19:00'))
+    const { blog: other } = await newBlog()
+    await runTestRestore(other, destination)
+    expect(await other.posts.read(postId)).toMatchObject({
+      publishedAt: '2020-03-01T05:00:00.000Z',
+      data: { starts: '2020-03-02T00:00:00.000Z', ends: '2020-03-02' },
+    })
+  })
+
   test('rejects only the record whose hash does not match', async () => {
     await runTestExport(blog, destination)
     const file = join(destination, 'blog.ndjson')
