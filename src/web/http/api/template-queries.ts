@@ -11,13 +11,15 @@ import { limits } from '../../../common/limits.ts'
 import { localTimeToMs, toLocalTime } from '../../../common/time/time-zone.ts'
 import { parseTime } from '../../../common/validation/input-issues.ts'
 import type { PostQuery, StoreChange } from '../../../store/blog/blog.ts'
-import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
 import type { AppContext } from '../context/app-context.ts'
+import { sortTags } from '../pages/entry.tsx'
+import { toTemplatePost, type PostContent, type Site } from '../pages/template-values.ts'
 import { isStoreOutage, WebError } from '../request/problem.ts'
 import type { QueryResult, QuerySource } from '../themes/page-queries.ts'
+import type { Templates } from '../themes/templates.ts'
 import { listPosts } from './post-list.ts'
 import { postListQuery, toStoreQuery, type PostListQuery } from './post-query.ts'
-import type { PostJson } from './post-schemas.ts'
+import { renderedFieldNames, type PostEntryJson, type PostJson } from './post-schemas.ts'
 import { hasBody } from './post-selection.ts'
 import { createQueryParser } from './query-string.ts'
 
@@ -45,11 +47,15 @@ function findProblem({ status, r, pr, cursor, page, ...query }: PostListQuery): 
 
 /** @throws WebError that names the invalid parameter. */
 function parseQuery(text: string, times: Readonly<Record<'now' | 'today', string>>): PostListQuery {
-  const sent = Array.from(new URLSearchParams(text), ([name, value]): [string, string] => {
+  const parameters = new URLSearchParams(text)
+  const tag = parameters.getAll('tag[]')
+  parameters.delete('tag[]')
+  const sent = Array.from(parameters, ([name, value]): [string, string] => {
     const isBound = name === 'from' || name === 'before' || boundSuffix.test(name)
     return [name, isBound && (value === 'now' || value === 'today') ? times[value] : value]
   })
-  const { query } = parseQueryString(`?${new URLSearchParams(sent).toString()}`)
+  const parsed = parseQueryString(`?${new URLSearchParams(sent).toString()}`).query
+  const query = tag.length > 0 ? { ...parsed, tag } : parsed
   const problem = findProblem(query)
   if (problem !== undefined) throw new WebError('BLOG_BAD_PARAMETER', problem)
   return query
@@ -93,19 +99,26 @@ async function findCrossingMs(
   return Math.min(...(await Promise.all(times)))
 }
 
-/** Marks a post's HTML as such, and hides the values that `post.data` hides. */
-function toTemplatePost({ templates, layoutCache }: AppContext, post: Partial<PostJson>): object {
-  const { html, featuredImage: image, data, type } = post
-  const trust = (text: string): unknown => templates?.trustHtml(text)
-  const contentType = layoutCache.cached().settings.kinds.find(({ name }) => name === type)
-  return {
-    ...post,
-    ...(html !== undefined && { html: trust(html) }),
-    ...(image && {
-      featuredImage: { ...image, html: trust(image.html), caption: trust(image.caption) },
-    }),
-    ...(data && { data: omitUnfitting(data, contentType) }),
+/** Gives the selected fields the values that they have in a list, without calling their getters. */
+function prepareSelection(
+  site: Site,
+  query: PostListQuery,
+  content: PostContent,
+  selected: Partial<PostJson> = {},
+): object {
+  const { previous, next, related, commentCount } = selected
+  const prepareLink = (link: PostEntryJson) => ({ ...link, ...sortTags(site.layout.locale, link) })
+  const post = {
+    ...selected,
+    ...(previous && { previous: prepareLink(previous) }),
+    ...(next && { next: prepareLink(next) }),
+    ...(related && { related: related.map(prepareLink) }),
   }
+  const listed = toTemplatePost(site, { ...content, commentCount }, query)
+  for (const [name, property] of Object.entries(Object.getOwnPropertyDescriptors(listed)))
+    if ((name === 'htmlWithoutImage' || name === 'minutes' ? 'html' : name) in selected)
+      Object.defineProperty(post, name, property)
+  return post
 }
 
 /** The keys that invalidate a result immediately. */
@@ -175,7 +188,8 @@ export class TemplateQueries implements QuerySource {
 
   async #run(text: string): Promise<QueryResult & { readonly size: number }> {
     const web = this.#getWeb()
-    const { timeZone } = await web.layoutCache.settings()
+    const layout = await web.layoutCache.load()
+    const { timeZone } = layout.settings
     const nowMs = web.clock.nowMs()
     const now = new Date(nowMs).toISOString()
     const today = toLocalTime(timeZone, now).slice(0, 10)
@@ -186,16 +200,29 @@ export class TemplateQueries implements QuerySource {
     const scheduledMs = isListing ? Infinity : await this.#findScheduledMs().catch(retrySoon)
     // `type` makes the API read each post, so a listing that lags cannot show an unpublished one.
     const include = query.include === undefined ? 'type' : `${query.include},type`
-    const { value, validity } = await listPosts(
+    const { value, validity, sources } = await listPosts(
       web,
       { ...query, include },
       new Headers(),
       undefined,
     )
     const { posts, total, unread } = value
-    const json = JSON.stringify([posts, total])
+    const isRendered = renderedFieldNames.some((name) => name in (posts[0] ?? {}))
+    const contents = await Promise.all(
+      sources.map(async (post) => ({
+        post,
+        rendered: isRendered && hasBody(post) ? await web.rendered.render(post) : undefined,
+      })),
+    )
+    const site = { web, layout, templates: web.templates as Templates }
+    const prepared = contents.map((each, at) => prepareSelection(site, query, each, posts[at]))
+    // Prepared values also depend on fields that are not selected, such as the language.
+    const versions = contents.map(
+      ({ post, rendered }) => rendered && [post.revision, rendered.html],
+    )
+    const json = JSON.stringify([posts, total, versions])
     return {
-      value: { posts: posts.map((post) => toTemplatePost(web, post)), total },
+      value: { posts: prepared, total },
       tag: shortHash(json),
       dependsOn: listDependencies(posts),
       expiresAtMs: Math.min(

@@ -9,6 +9,7 @@
 import { createContext, useContext, type Child } from 'hono/jsx'
 
 import type { FaultCode, Reason } from '../../../common/validation/faults.ts'
+import { languageTag } from '../../../common/validation/languages.ts'
 import { createLruCache } from '../../../common/concurrency/promise-cache.ts'
 import { formatInteger, joinWithAnd } from '../../../common/encoding/text.ts'
 import {
@@ -98,9 +99,11 @@ function createLocale({ tag, messages }: Catalogue, zone: string): Locale {
 /** Cache the result: creating its formatters takes longer than rendering a page. */
 export async function loadLocale(language: string, zone: string): Promise<Locale> {
   const catalogue = await loadCatalogue(language)
-  return catalogue === undefined
-    ? createEnglishLocale(zone, isRightToLeft(language))
-    : createLocale(catalogue, zone)
+  if (catalogue !== undefined) return createLocale(catalogue, zone)
+  const fallback = createEnglishLocale(zone, isRightToLeft(language))
+  // A language without a translation still has its own alphabet.
+  const tag = languageTag(language) ?? 'en'
+  return tag === 'en' ? fallback : { ...fallback, compare: new Intl.Collator([tag, 'en']).compare }
 }
 
 /** The admin interface's locale, chosen from the browser's preferred languages. */

@@ -1,11 +1,10 @@
 /** The values that templates get. `docs/templates.md` lists them. */
 
-import { tagDisplayNames } from '../../../../buckets/names.ts'
 import { pickPublicData } from '../../../../buckets/posts/fields/declared-fields.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { addBasePath, addBasePathToHtml } from '../../../common/blog/base-path.ts'
 import { normaliseUrlOrPath } from '../../../common/encoding/text.ts'
-import { rebase } from '../../../content/markdown/html-fragments.ts'
+import { rebase, resolveRelativeUrls } from '../../../content/markdown/html-fragments.ts'
 import { punctuateFragment } from '../../../content/markdown/punctuation.ts'
 import type { PostEntry, SiteSettings } from '../../../store/blog/blog.ts'
 import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
@@ -19,6 +18,7 @@ import type { TemplateValues } from '../themes/template-filters.ts'
 import type { Templates } from '../themes/templates.ts'
 import { listAuthorLinks, postPath } from '../urls/links.ts'
 import { findCoverUrl } from './covers.ts'
+import { sortTags } from './entry.tsx'
 
 export interface PostContent {
   /** A preview has no id. A listing entry stands in for a post that cannot be read. */
@@ -60,7 +60,7 @@ interface PageFacts extends PageSubject {
   readonly signup: string
 }
 
-interface Site {
+export interface Site {
   readonly web: AppContext
   readonly layout: LayoutData
   readonly templates: Templates
@@ -79,20 +79,28 @@ function toTemplatePagination(basePath: string, { page, pages, total, toPath }: 
   return { page, pages, total, previous: toUrl(page - 1), next: toUrl(page + 1), links }
 }
 
-/** @param isOnOwnPage - elsewhere, the body's relative links and ids must be adapted. */
-function toTemplatePost(
+interface PostOptions {
+  /** Elsewhere, the body's relative links and ids must be adapted. */
+  readonly isOnOwnPage?: boolean
+  readonly urls?: string
+  readonly featuredImage?: string
+}
+
+export function toTemplatePost(
   { web, layout, templates }: Site,
   content: PostContent,
-  isOnOwnPage = false,
-) {
+  { isOnOwnPage, urls, featuredImage }: PostOptions = {},
+): object {
   const { post, rendered, commentCount, snippet } = content
-  const { id, title, slug, summary, author, publishedAt, updatedAt, kind, tags, type = '' } = post
+  const { id, title, slug, summary, author, publishedAt, updatedAt, kind, type = '' } = post
   // defence: template-undeclared-fields
   const publicData = pickPublicData(post, web.blog.declaredFields())
   const contentType = layout.settings.kinds.find(({ name }) => name === type)
   const url = web.links.absolute(postPath(post))
   const toHtml = (html = ''): unknown => {
-    const localised = localiseHtml(layout.locale, isOnOwnPage ? html : rebase(html, postPath(post)))
+    const placed = isOnOwnPage ? html : rebase(html, postPath(post))
+    const linked = urls === 'absolute' ? resolveRelativeUrls(placed, url) : placed
+    const localised = localiseHtml(layout.locale, linked)
     const punctuated = punctuateFragment(localised, getPostLanguage(post), layout.settings)
     return templates.trustHtml(addBasePathToHtml(web.links.basePath, punctuated))
   }
@@ -101,15 +109,15 @@ function toTemplatePost(
   let html: unknown
   let htmlWithoutImage: unknown
   return {
-    ...{ id, title, slug, summary, author, publishedAt, updatedAt, kind, tags, type, url },
+    ...{ id, title, slug, summary, author, publishedAt, updatedAt, kind, type, url },
     data: omitUnfitting(publicData, contentType),
-    tagNames: tagDisplayNames(post),
+    ...sortTags(layout.locale, post),
     authors: listAuthorLinks(web.links, post),
     language: post.language ?? '',
     canonicalUrl: post.canonicalUrl ?? '',
     pinned: post.pinned === true,
     get html() {
-      return (html ??= toHtml(rendered?.html))
+      return (html ??= toHtml(featuredImage === 'separate' ? remainingHtml : rendered?.html))
     },
     get htmlWithoutImage() {
       return (htmlWithoutImage ??= toHtml(remainingHtml))
@@ -159,7 +167,7 @@ export function buildTemplateValues(
       path: path && basePath + path,
       url: path && links.absolute(path),
     },
-    post: post && toTemplatePost(site, post, true),
+    post: post && toTemplatePost(site, post, { isOnOwnPage: true }),
   }
   // Only themes get the values below. Other templates may use these names for optional parameters of their partials.
   if (site.templates.options === undefined) return values

@@ -22,11 +22,14 @@ type Rendering = Generator<unknown, void, unknown>
 
 const usage = `write a query as {% query news = 'tag=news', limit: 3 %}`
 
-const toParameter = (value: unknown): string =>
-  [value]
-    .flat()
-    .map((item): unknown => toValue(toText(item)))
-    .join(',')
+/** A tag can contain a comma, so each item of a list of tags becomes a `tag[]`. */
+function setParameter(query: URLSearchParams, name: string, value: unknown): void {
+  const items = [value].flat().map((item) => [toValue(toText(item))].join())
+  const tags = name === 'tag' && Array.isArray(value) ? items.filter(Boolean) : []
+  if (tags.length === 0) return query.set(name, items.join(','))
+  query.delete(name)
+  for (const tag of tags) query.append('tag[]', tag)
+}
 
 /** Marks the block as leaked when a variable that it has set is read. */
 function watchVariables(scope: object, before: PropertyDescriptorMap, block: RenderedBlock): void {
@@ -117,7 +120,7 @@ export function registerQueries(
       if (typeof text !== 'string') throw new Error('a query must be a string')
       const query = new URLSearchParams(text)
       for (const [name, value] of this.#parameters)
-        query.set(name, toParameter(yield evalToken(value, context)))
+        setParameter(query, name, yield evalToken(value, context))
       // Leaving out an empty filter, such as the tags of a post without any, would select every post.
       if (query.values().some((value) => value === ''))
         return yield* this.#renderBody(context, emitter, { posts: [], total: 0 })
