@@ -99,9 +99,9 @@ const writers: Record<string, (app: TestApp, time: string) => Promise<string | u
 }
 
 describe.each(Object.entries(writers))('%s', (_name, write) => {
-  test('reads every form of a time in the first request of a server', async () => {
-    for (const [text, time] of Object.entries(forms))
-      expect(await write(startServer(), text), text).toBe(time)
+  test('reads a day or a time in the first request of a server', async () => {
+    for (const text of ['2040-05-01', '2040-05-01 09:00:00 +02:00'] as const)
+      expect(await write(startServer(), text), text).toBe(forms[text])
   })
 
   test('uses the settings as soon as they are readable', async () => {
@@ -140,6 +140,10 @@ test('`from` and `before` accept local times, and bounds outside the years of a 
   expect(await count('from=0000-01-01&before=9999-12-31T23:59:59-05:00')).toBe(1)
   expect(await count('before=0000-01-01')).toBe(0)
   expect(await count('from=9999-12-31T23:59:59-05:00')).toBe(0)
+})
+
+test.each(Object.entries(forms))('%s in New York is %s', (text, time) => {
+  expect(toUtcTime(text, zone)).toBe(time)
 })
 
 test.each(['2040-02-30', '2040-05', '2040-05-01T25:00', '2040-05-01T09:00 02:00', 'May 1 2040'])(
