@@ -4,10 +4,9 @@ import { z } from 'zod'
 
 import { distanceWithin } from '../encoding/edit-distance.ts'
 import { isJsonObject } from '../encoding/json.ts'
-import { InvalidInputError, type Issue } from '../errors.ts'
+import { InvalidInputError, issuesMax } from '../errors.ts'
 
-/** The number of unknown names that one error lists. */
-export const unknownNamesMax = 20
+const valuesMax = 5_000
 const nameCharsMax = 64
 /** A name is near if it differs in at most a third of its characters, and in at most this many. */
 const editsMax = 3
@@ -102,26 +101,47 @@ export function* findUnknownFields(
 
 /** @throws InvalidInputError naming the first of these fields, if there are any. */
 export function rejectUnknownFields(fields: Iterable<Omit<UnknownField, 'value'>>): void {
-  const issues: Issue[] = []
-  for (const { path, message } of fields) {
-    issues.push({ field: path.map((part) => shortenName(String(part))).join('.'), message })
-    if (issues.length === unknownNamesMax) break
-  }
+  const issues = Iterator.from(fields)
+    .take(issuesMax)
+    .map(({ path, message }) => ({ field: formatPath(path), message }))
+    .toArray()
   if (issues.length > 0) throw new InvalidInputError(issues)
+}
+
+const formatPath = (path: readonly PropertyKey[]): string =>
+  path.map((part) => shortenName(String(part))).join('.')
+
+function isHuge(sent: unknown): boolean {
+  const values = [sent]
+  for (const value of values) {
+    if (typeof value !== 'object' || ArrayBuffer.isView(value)) continue
+    for (const each of Object.values(value ?? {})) if (values.push(each) > valuesMax) return true
+  }
+  return false
+}
+
+/** Like `safeParse`, but stops at the first issue of a huge input, because collecting all can take seconds. */
+export function parseQuickly<T>(
+  schema: z.ZodType<T>,
+  sent: unknown,
+  context?: z.core.ParseContext<z.core.$ZodIssue>,
+): z.ZodSafeParseResult<T> {
+  const options = { ...context, abortEarly: isHuge(sent) }
+  return schema.safeParse(sent, options)
 }
 
 /**
  * @param name - what errors call the input as a whole.
- * @throws InvalidInputError naming each unknown field, or else each invalid one.
+ * @throws InvalidInputError naming the unknown fields, or else the invalid ones.
  */
 export function parseStrictly<T>(name: string, schema: z.ZodType<T>, sent: unknown): T {
-  rejectUnknownFields(findUnknownFields(schema, sent))
-  const parsed = schema.safeParse(sent, {
+  const parsed = parseQuickly(schema, sent, {
     error: ({ input }) =>
       input === undefined ? 'is missing' : input === null ? 'must not be null' : undefined,
   })
+  if (parsed.success || !isHuge(sent)) rejectUnknownFields(findUnknownFields(schema, sent))
   if (parsed.success) return parsed.data
   throw new InvalidInputError(
-    parsed.error.issues.map(({ path, message }) => ({ field: path.join('.') || name, message })),
+    parsed.error.issues.map(({ path, message }) => ({ field: formatPath(path) || name, message })),
   )
 }

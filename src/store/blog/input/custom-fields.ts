@@ -18,6 +18,7 @@ import {
   toUtcTime,
   type Issues,
 } from '../../../common/validation/input-issues.ts'
+import { parseQuickly } from '../../../common/validation/strict-input.ts'
 import { toWellFormedJson } from '../../../common/encoding/json.ts'
 import { normaliseWebUrl, parseUrl, trimmedParts } from '../../../common/encoding/text.ts'
 import { wallMs } from '../../../common/time/time-zone.ts'
@@ -110,7 +111,7 @@ export function checkData(
   prefix = 'data',
   zone?: string,
 ): PostData {
-  const parsed = postDataSchema.safeParse(input)
+  const parsed = parseQuickly(postDataSchema, input)
   if (!parsed.success) {
     const name = parsed.error.issues[0]?.path[0]
     const advice = name === undefined ? '' : `; change or omit "${String(name)}"`

@@ -5,6 +5,7 @@
 
 import { z } from 'zod'
 
+import { issuesMax } from '../../../common/errors.ts'
 import { problems } from '../request/problem.ts'
 import { idempotencyKeyCharsMax } from './endpoint.ts'
 import type { ResponseHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
@@ -74,7 +75,7 @@ const problemSchema = defineResponse(
       .exactOptional(),
     errors: z
       .array(z.object({ field: z.string(), message: z.string() }))
-      .describe('The validation error of each invalid field.')
+      .describe(`The invalid fields, at most ${issuesMax}.`)
       .exactOptional(),
   },
 )

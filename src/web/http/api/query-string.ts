@@ -2,11 +2,8 @@
 
 import { z } from 'zod'
 
-import {
-  describeUnknownName,
-  shortenName,
-  unknownNamesMax,
-} from '../../../common/validation/strict-input.ts'
+import { issuesMax } from '../../../common/errors.ts'
+import { describeUnknownName, shortenName } from '../../../common/validation/strict-input.ts'
 import { WebError } from '../request/problem.ts'
 
 /** jQuery and others add this parameter to bypass caches. */
@@ -38,7 +35,7 @@ export function createQueryParser<Query>(
     const records: Record<string, Record<string, string>> = {}
     const problems: string[] = []
     for (const [sent, value] of parameters) {
-      if (problems.length === unknownNamesMax) break
+      if (problems.length === issuesMax) break
       const [, name = '', dotted, key = dotted ?? sent] = memberPattern.exec(sent) ?? []
       const isMember = recordNames.includes(name) && key !== '__proto__'
       const [values, id] = isMember ? [(records[name] ??= {}), key] : [texts, sent]
@@ -56,4 +53,4 @@ export function createQueryParser<Query>(
 }
 
 const toError = (sentences: readonly string[]): WebError =>
-  new WebError('BLOG_BAD_PARAMETER', [...new Set(sentences)].join(' '))
+  new WebError('BLOG_BAD_PARAMETER', [...new Set(sentences)].slice(0, issuesMax).join(' '))

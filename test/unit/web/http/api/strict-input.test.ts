@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
+import { z } from 'zod'
 
+import { parseArgument } from '../../../../../src/library/arguments.ts'
+import { cpuMs } from '../../../../support/cpu-ms.ts'
 import { adminToken, openTestApp, writeToken } from '../../../../support/test-app.ts'
 
 const input = { title: 'Hello', body: 'Original', status: 'published' }
@@ -154,4 +157,43 @@ test('an unknown key that look has already can be sent back or removed, but not 
   expect(await patch({ name: 'Yours' })).toMatchObject(rejection('look.name'))
   expect(await patch({ acent: null })).toMatchObject(rejection('look.acent'))
   expect(await patch({ name: null })).not.toHaveProperty('look.name')
+})
+
+const repeat = (count: number, item: unknown): unknown[] => Array<unknown>(count).fill(item)
+const numberedKeys = (count: number, value: unknown) =>
+  Object.fromEntries(Array.from({ length: count }, (_, at) => [`k${at}`, value]))
+
+test.each([
+  ['/posts', { title: 'x', tags: repeat(100, 1) }],
+  ['/posts', { title: 'x', ...numberedKeys(100, 1) }],
+  ['/settings', { stuff: repeat(100, { name: '', url: '' }) }],
+  ['/settings', { look: numberedKeys(100, 1) }],
+])('an error of %s lists the first 20 problems (%#)', async (path, body) => {
+  const { send } = await openApp()
+  const problem = await send(path === '/posts' ? 'POST' : 'PATCH', path, body)
+  expect(problem).toMatchObject({ status: 422, errors: repeat(20, {}) })
+})
+
+test('an error of the store lists the first 20 problems in its message too', async () => {
+  const stuff = Array.from({ length: 100 }, () => ({ name: '', url: '/' }))
+  await expect(openTestApp().blog.changeSettings({ stuff }, 'ann')).rejects.toMatchObject({
+    message: expect.stringMatching(/^(?:stuff: .*?){20}$/) as string,
+    issues: repeat(20, { field: 'stuff' }),
+  })
+})
+
+test.each([
+  ['tags.0', { tags: repeat(40_000, 1) }],
+  ['relations.0.type', { relations: repeat(20_000, {}) }],
+  ['data.list', { type: 'x', data: { list: repeat(40_000, 1) } }],
+])('validation of a huge list stops at %s', async (field, body) => {
+  const { send, path } = await openApp()
+  expect(await send('PATCH', path, body)).toMatchObject(rejection(field))
+})
+
+test('a million invalid items, which only the library can be given, are rejected quickly', () => {
+  const [schema, tags] = [z.object({ tags: z.array(z.string()) }), repeat(1_000_000, 1)]
+  const startMs = cpuMs()
+  expect(() => parseArgument('post', schema, { tags })).toThrow(/^tags\.0: [^;]+$/)
+  expect(cpuMs() - startMs).toBeLessThan(500)
 })
