@@ -13,7 +13,7 @@ interface Clocked {
 }
 
 /** A form is not signed, so it must not advance a register's clock further than a wrong server clock explains. */
-const clockAheadMsMax = 86_400_000
+export const clockAheadMsMax = 86_400_000
 
 export const joinVersions = (versions: readonly string[]): string => versions.join('.')
 

@@ -4,6 +4,7 @@ import { reversesUnseen, toRegistersVersion } from '../../../buckets/displayed-v
 import type { Register } from '../../../buckets/lattice.ts'
 import { getStrictness, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
 import { UnseenRetractionError } from '../../common/errors.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 
 interface Entry {
   readonly field: string
@@ -55,4 +56,38 @@ export function assertRetractionsSeen(
     ),
   )
   if (stale.length > 0) throw new UnseenRetractionError(stale.map(({ field }) => field))
+}
+
+const fields = [...storedSettings, 'kinds', 'commentOrigins']
+/** Writing these needs no earlier value. */
+const independent = new Set<string>(
+  storedSettings.filter((name) => name !== 'colophon' && !getStrictness(name)),
+)
+
+export function listClocks(site: SiteValue): readonly number[] {
+  const entries = listRegisters(site)
+  return fields.map((name) =>
+    Math.max(0, ...entries.map(({ field, register }) => (field === name ? register.clock : 0))),
+  )
+}
+
+/**
+ * Accepts a read that has the stored values, or is newer, as during a partition.
+ * @returns its displayed version.
+ */
+export function checkBase(
+  stored: SiteValue,
+  wanted: object,
+  clocks: readonly number[],
+  isUnchanged: boolean,
+): string {
+  const lags = listClocks(stored).map((clock, at) => Math.sign((clocks[at] ?? 0) - clock))
+  const isOlder = lags.includes(-1)
+  if (!isUnchanged && (isOlder || !lags.includes(1))) throw new UnseenRetractionError([])
+  if (fields.some((field, at) => lags[at] === 1 && field in wanted && !independent.has(field)))
+    throw unsettled('the version in If-Match')
+  const seen = listRegisters(stored).filter(
+    ({ field }) => (isUnchanged && !isOlder) || independent.has(field),
+  )
+  return toRegistersVersion(seen.map(({ register }) => register))
 }

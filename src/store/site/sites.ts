@@ -1,6 +1,7 @@
 /** Reads and updates the site settings, applying defaults for unset fields. */
 
 import { canonicalJson, isSameJson } from '../../../buckets/canonical-json.ts'
+import { clockAheadMsMax } from '../../../buckets/displayed-version.ts'
 import {
   effectiveClock,
   rebaseImportedWrite,
@@ -56,7 +57,12 @@ import {
 } from '../blog/blog.ts'
 import { planOriginWrites } from './comment-origins.ts'
 import { isProvisional, isUnset } from './provisional-settings.ts'
-import { assertRetractionsSeen, toSettingsVersion } from './settings-version.ts'
+import {
+  assertRetractionsSeen,
+  checkBase,
+  listClocks,
+  toSettingsVersion,
+} from './settings-version.ts'
 import { checkSettings, rejectNewThemeKeys } from './site-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -80,6 +86,7 @@ export interface StoredSite extends Pick<
   Blog,
   | 'settings'
   | 'settingsVersion'
+  | 'settingsClocks'
   | 'changeSettings'
   | 'declaredFields'
   | 'timeZone'
@@ -136,6 +143,7 @@ export function openSite(
   const nonce = (): string => options.random.uint32().toString(36)
   const defaults = defaultSettings(options.site)
   let last = unknownSettings
+  const sources = new WeakMap<SiteSettings, SiteValue>()
   let declared = listDeclaredFields()
   const isKnown = (): boolean => last.isPartial !== true
   const cachedTagRedirects = () =>
@@ -152,7 +160,9 @@ export function openSite(
       if (changesFields) declared = next
       if (wasKnown) events.emit({ kind: 'settings', ...(changesFields && { changesFields }) })
     }
-    return { ...defaults, ...toSettings(last) }
+    const settings = { ...defaults, ...toSettings(last) }
+    sources.set(settings, last)
+    return settings
   }
 
   /** Whether the primaries confirm that they have no complete value. */
@@ -196,17 +206,20 @@ export function openSite(
   const change = async (
     requested: SettingsChange,
     by: string,
-    { isGuess = false, seenOrigins, lookKeys, seen: displayedVersion, ...tuning }: SettingsOptions,
+    { isGuess = false, seenOrigins, lookKeys, seen, base, ...tuning }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
     const wanted = isGuess ? onlyReplaceable(requested, last, by) : requested
+    const isUnchanged = !base || isSameData(before, base.values)
+    const displayedVersion = base ? checkBase(last, wanted, base.clocks, isUnchanged) : seen
     const replacedKeys = Object.entries(before.look).filter(
       ([key]) => lookKeys?.includes(key) ?? true,
     )
     const replaced = { ...before, look: Object.fromEntries(replacedKeys) }
     const mustWrite = (name: StoredSetting): boolean =>
       !isKnown() ||
+      !isUnchanged ||
       found?.value?.[name]?.clock !== last[name]?.clock ||
       // An explicit time zone is stored even if it is the default, so that no import infers a different one.
       (name === 'timeZone' && last.timeZone === undefined) ||
@@ -215,7 +228,11 @@ export function openSite(
       canonicalJson(wanted[name]) !== canonicalJson(replaced[name])
     // An inferred value must lose to any stored value that is currently unreachable.
     const mustYield = isGuess && !(isKnown() && cluster.isSettled())
-    const write = { nowMs: mustYield ? 0 : clock.nowMs(), by, nonce: nonce() }
+    const nowMs = Math.min(
+      Math.max(clock.nowMs(), ...(base?.clocks ?? [])),
+      clock.nowMs() + clockAheadMsMax,
+    )
+    const write = { nowMs: mustYield ? 0 : nowMs, by, nonce: nonce() }
     const { commentOrigins } = wanted
     // Without the current list, the origins to remove are unknown.
     if (commentOrigins && !seenOrigins && !isKnown()) throw unsettled('the settings object')
@@ -249,6 +266,7 @@ export function openSite(
     settingsVersion: () => read().then(() => toSettingsVersion(last)),
     timeZone: async () =>
       ((await read().catch(ignoreStoreError)) ?? mergeIntoCache(undefined)).timeZone,
+    settingsClocks: (settings) => listClocks(sources.get(settings) ?? last),
     lastSeen: () => last,
     remember: (value) => void mergeIntoCache(value),
     forget() {

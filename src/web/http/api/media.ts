@@ -94,7 +94,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
     summary: 'Upload an image, video, audio file or PDF.',
     details: `Send one file of at most ${limits.mediaBytesMax / 1_048_576} MB, either as multipart form data or as the raw body with its name in \`?name=\`. Uploading identical content returns the existing file. It restores a deleted one, unless the request repeats an \`Idempotency-Key\`.`,
     scope: 'write',
-    headers: ['Idempotency-Key'],
+    headers: ['Idempotency-Key', 'Content-Disposition'],
     query: z.object({
       name: z.string().describe('The file name. Defaults to the one in the form.').exactOptional(),
     }),

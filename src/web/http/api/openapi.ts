@@ -80,29 +80,27 @@ const problemSchema = defineResponse(
   },
 )
 
-const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'in'>>> = {
+const requestHeaders: Readonly<Record<RequestHeader, Partial<Parameter>>> = {
   'If-Match': {
-    required: true,
     description:
-      'The `revision` or `ETag` of the post that was edited, or `*` for the current one. An edit of an older revision is merged, not rejected.',
-    schema: { type: 'string' },
+      'The `ETag` or `revision` that you read, or `*` for the current one. An edit of a post’s older revision is merged, not rejected.',
   },
   'If-None-Match': {
-    required: false,
     description: 'The `ETag` of your cached copy. The response is 304 if it is still current.',
-    schema: { type: 'string' },
   },
   'Idempotency-Key': {
-    required: false,
     description:
       'A unique string of your choice. It makes the request safe to retry, including after a 503.',
     schema: { type: 'string', minLength: 1, maxLength: idempotencyKeyCharsMax },
   },
+  'Cache-Control': { description: '`no-cache` bypasses the server’s cache.' },
+  'Content-Disposition': { description: 'Its `filename` names a raw body.' },
+  Origin: { description: 'Set by browsers, and checked against `commentOrigins`.' },
 }
 
 const responseHeaderSchemas: Readonly<Record<ResponseHeader, JsonSchema>> = {
   ETag: {
-    description: 'For a post, its revision in quotes. Otherwise a hash of the body.',
+    description: 'For a post, its revision in quotes. Otherwise opaque.',
     schema: { type: 'string' },
   },
   Location: { description: 'The URL of the resource.', schema: { type: 'string', format: 'uri' } },
@@ -180,13 +178,23 @@ function withConditionalGet(endpoint: Endpoint): Endpoint {
 }
 
 function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument {
-  const { id, at, summary, details, scope, headers = [], body } = endpoint
+  const { id, at, summary, details, scope, headers = [], body, errorCodes = [] } = endpoint
+  const isPublicRead = scope === 'none' && at.startsWith('GET')
   const parameters: readonly Parameter[] = [
     ...[...at.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => {
       return { name, in: 'path', required: true, schema: { type: 'string' } } as const
     }),
     ...queryParameters(endpoint.query),
-    ...headers.map((name) => ({ name, in: 'header', ...requestHeaders[name] }) as const),
+    ...[...headers, ...(isPublicRead ? (['Cache-Control'] as const) : [])].map((name) => {
+      const required = name === 'If-Match' && errorCodes.includes('BLOG_IF_MATCH_REQUIRED')
+      return {
+        name,
+        in: 'header',
+        required,
+        schema: { type: 'string' },
+        ...requestHeaders[name],
+      } as const
+    }),
   ]
   const content = endpoint.takesFile === true ? fileContent : jsonContent(body, requestSchemas)
   return {

@@ -21,9 +21,9 @@ export async function sendJson(
 ): Promise<Response> {
   const body = typeof json === 'string' ? new PageBody(json, true) : json
   const all = { ...headers }
-  if (status === 200 && /^(?:GET|HEAD)$/.test(req.method) && all['etag'] === undefined) {
-    all['etag'] = `W/"${body.tag}"`
-    if (matchesIfNoneMatch(req.header('if-none-match'), [body.tag])) {
+  if (status === 200 && /^(?:GET|HEAD)$/.test(req.method)) {
+    const [, tag = ''] = (all['etag'] ??= `W/"${body.tag}"`).split('"')
+    if (matchesIfNoneMatch(req.header('if-none-match'), [tag])) {
       return new Response(null, { status: 304, headers: all })
     }
   }

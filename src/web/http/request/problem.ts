@@ -39,6 +39,7 @@ const webProblems = {
   BLOG_BAD_RANGE: { status: 416, title: 'Range not satisfiable' },
   BLOG_IF_MATCH_REQUIRED: { status: 428, title: 'This request needs an If-Match header' },
   BLOG_COMMENT_CHANGED: { status: 412, title: 'The comment has changed since you read it' },
+  BLOG_SETTINGS_CHANGED: { status: 412, title: 'The settings have changed since you read them' },
   BLOG_BAD_IF_MATCH: { status: 400, title: 'If-Match must be "<revision>" or *' },
   BLOG_UNAUTHENTICATED: { status: 401, title: 'A valid token is required' },
   BLOG_FORBIDDEN: { status: 403, title: 'The token has insufficient scope' },

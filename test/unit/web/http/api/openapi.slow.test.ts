@@ -63,16 +63,20 @@ interface Json extends Readonly<Record<'id' | 'revision' | 'status' | 'code' | '
   readonly media: readonly unknown[]
 }
 
+/** OpenAPI describes the first two elsewhere. HTTP clients and proxies set the others themselves. */
+const transportHeaders =
+  /^(?:authorization|content-(?:type|length)|accept-encoding|cookie|user-agent|referer|x-forwarded-for)$/
+
 async function call(
   id: string,
   sent: RequestOptions = {},
 ): Promise<{ status: number; json: Json }> {
   const { params = {}, query = '', headers = {}, body, token = 'admin' } = sent
-  const { method, path } = api.operations.get(id)!
+  const { method, path, parameters = [] } = api.operations.get(id)!
   const url = path.replaceAll(/\{(\w+)\}/g, (_, name: string) =>
     encodeURIComponent(params[name] ?? 'nothing'),
   )
-  const response = await app.request(url + query, {
+  const request = new Request(`http://localhost${url}${query}`, {
     method,
     headers: {
       ...(token === 'none' ? {} : { authorization: `Bearer ${tokens[token]!}` }),
@@ -81,6 +85,17 @@ async function call(
     },
     ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   })
+  const spies = [vi.spyOn(request.headers, 'get'), vi.spyOn(request.headers, 'has')]
+  const response = await app.request(request)
+  const declared = parameters.flatMap((each) =>
+    each.in === 'header' ? each.name.toLowerCase() : [],
+  )
+  const undeclared = spies
+    .flatMap(({ mock }) => mock.calls.map(([name]) => name.toLowerCase()))
+    .filter((name) => !declared.includes(name) && !transportHeaders.test(name))
+  // The page cache sees a request before its token is checked.
+  if (response.status !== 401)
+    expect(undeclared, `${id} reads headers that its endpoint does not declare`).toEqual([])
   const text = await response.text()
   const json = (text === '' ? '' : JSON.parse(text)) as Json
   expect(api.validateResponse(id, response, json), `${id} ${text.slice(0, 500)}`).toEqual([])
@@ -105,6 +120,13 @@ async function callValid(
 test('the OpenAPI document declares its version and server URL', () => {
   expect(document.openapi).toBe('3.1.0')
   expect(document.servers).toEqual([{ url: 'https://blog.example' }])
+})
+
+test('If-Match is required for posts, and optional for comments and settings', () => {
+  const isRequired = (id: string) =>
+    api.operations.get(id)!.parameters!.find(({ name }) => name === 'If-Match')?.required
+  const ids = ['changePost', 'resolveConflicts', 'decideComment', 'changeSettings']
+  expect(ids.map(isRequired)).toEqual([true, true, false, false])
 })
 
 describe('successful responses match the OpenAPI document', () => {
@@ -237,6 +259,7 @@ describe('successful responses match the OpenAPI document', () => {
       expect((await call(operation, { params })).status).toBe(200)
     expect((await call('unsubscribe', { params })).status).toBe(204)
     await blog.newsletter.setEnabled(true, 'ed')
+    await callValid('signUp', { body: { email: 'own@example.org' }, token: 'none' })
     await callValid('signUp', { body: { email: 'new@example.org', visitor: { ip: '192.0.2.1' } } })
     await callValid('renameTag', { params: { tag: 'old' }, body: { name: 'New' } })
   })
