@@ -231,6 +231,29 @@ const draft = defineSubject({
   ],
 })
 
+const retitledDraft = defineSubject({
+  name: 'a draft whose slug follows its title',
+  isAlwaysWritable: true,
+  setUp: ({ server }) => post.createPost(server, { status: 'draft' }),
+  read: post.readPostFacts,
+  // The second retitle is pending if its server cannot read the first, and then keeps the slug.
+  whenOrdered: ({ effect: { slug: first } }, { effect: { slug: second } }) =>
+    first && second ? { slug: [first, second] } : undefined,
+  operations: [
+    {
+      name: 'retitle with PATCH',
+      prepare: viaApi('PATCH', () => ({ title: 'Hike' })),
+      effect: { title: 'Hike', slug: 'hike' },
+    },
+    {
+      name: 'retitle with PUT',
+      prepare: viaApi('PUT', () => ({ title: 'Stroll' })),
+      effect: { title: 'Stroll', slug: 'stroll' },
+    },
+    addSentence,
+  ],
+})
+
 const findPreviewLink = async (user: User): Promise<string> =>
   /\/preview\/\w+\?key=[\w.-]+/.exec((await user.load(post.editorPath)).text)?.[0] ?? ''
 
@@ -440,6 +463,7 @@ const listedTag = defineSubject({
 export const postSubjects = [
   publishedPost,
   draft,
+  retitledDraft,
   sharedDraft,
   endedLink,
   retractedPost,
