@@ -358,6 +358,24 @@ const checks = {
     find: 'revision.author === author',
     replace: 'false',
   },
+  'anonymous-edit-loses-notes': {
+    workloads: ['corrections'],
+    file: 'src/store/blog/input/sent-post.ts',
+    find: 'mergeKeepingBoth(seen, source, sent).text',
+    replace: 'sent',
+  },
+  'anonymous-edit-reveals-notes': {
+    workloads: ['corrections'],
+    file: 'src/store/blog/input/sent-post.ts',
+    find: '(await toPublic(merged)) === (await toPublic(sent))',
+    replace: 'true',
+  },
+  'unchanged-pending-save-loses-notes': {
+    workloads: ['corrections'],
+    file: 'buckets/posts/deferred.ts',
+    find: 'edit.mayBePublicBody',
+    replace: 'false',
+  },
 }
 
 /** By group and name. The runner reports each group's share separately. */

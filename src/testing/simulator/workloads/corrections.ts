@@ -1,6 +1,7 @@
 /**
  * A script adds a line to a post, and then removes it on the same server with `If-Match: *`. The addition names a base
  * from another server or a wrong base, or shares its idempotency key with the other saves.
+ * Other scripts edit posts that they read without their notes.
  */
 
 import type { Actor } from '../clients/actor.ts'
@@ -13,11 +14,11 @@ import {
 } from '../clients/api.ts'
 import { Client, type HeaderMap, type HttpRequest } from '../clients/client.ts'
 import { Write } from '../model/history.ts'
-import { initialBody } from '../model/text.ts'
+import { initialBody, paragraphCount } from '../model/text.ts'
 import type { World } from '../world/world.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
-const weights = { failOver: 3, wrongBase: 2, reuseKey: 2 }
+const weights = { failOver: 3, wrongBase: 2, reuseKey: 2, editAnonymous: 7 }
 
 /** Each step has a post of its own. These exist on every side of a later partition. */
 const preparedPosts = 8
@@ -27,6 +28,26 @@ interface Correction {
   /** Added to the title, where it must survive, and to the body, from which it is removed. */
   readonly word: string
   isRemoved: boolean
+}
+
+const notes = ['<!-- secret -->', '[^note]: secret']
+
+interface Annotated {
+  readonly post: Post
+  readonly bases: Post[]
+  /** `decided` counts the attempts that were certainly not pending. */
+  readonly edits: { readonly write: Write; decided: number }[]
+}
+
+async function readAnonymously(client: Client, path: string) {
+  const response = await client.get(path)
+  client.report.require(
+    !response.text.includes('secret'),
+    'retraction',
+    'a hidden note stays private',
+    `${path} shows a note.`,
+  )
+  return response
 }
 
 /** A server can miss its own write just after connectivity has changed, or if it reaches both sides of a partition. */
@@ -46,6 +67,7 @@ export const corrections: Workload<World> = defineWorkload(
     for (let index = 0; index < preparedPosts; index++)
       unused.push(await createPost(client, token, `corrected-${index}`))
     const added: Correction[] = []
+    const annotated: Annotated[] = []
 
     function overwriteRequest(post: Post, json: object, headers: HeaderMap = {}): HttpRequest {
       const request = savePostRequest('PATCH', token, post, json)
@@ -107,8 +129,53 @@ export const corrections: Workload<World> = defineWorkload(
           first.assertSuccess()
           return overwriteRequest(post, fields, key)
         }),
+        async editAnonymous(actor) {
+          const { choose, word } = actor
+          if (annotated.length === 0 || choose.oneIn(4)) {
+            const body = [initialBody, ...notes].join('\n\n')
+            const post = await createPost(actor, token, word, { body })
+            annotated.push({ post, bases: [], edits: [] })
+          }
+          const { post, bases, edits } = choose.recent(annotated)
+          const read = await readAnonymously(actor, `/api/posts/${post.id}`)
+          if (read.isSuccess || bases.length === 0) bases.push(read.parse(postSchema))
+          const base = choose.recent(bases)
+          // Citing the unused footnote would reveal it.
+          const addition = choose.one(['', word, word, '[^note]'])
+          const body = base.body.replace(
+            `${choose.below(paragraphCount)}.`,
+            `$& ${addition}`.trim(),
+          )
+          const edit = { write: new Write(actor.label), decided: 0 }
+          if (addition) edits.push(edit)
+          actor.trace(`${post.title} at ${base.revision}: ${JSON.stringify(body)}`)
+          await actor.send(edit.write, savePostRequest('PATCH', token, base, { body }), {
+            what: 'an anonymous body',
+            mayReject: ({ status }) =>
+              status === 422 && addition === '[^note]' && ++edit.decided > 0,
+            isSaved(response) {
+              if (response.headers.get('ringpost-merge') !== 'pending') edit.decided++
+              bases.push(response.parse(postSchema))
+              return true
+            },
+          })
+        },
       },
       async check(observer) {
+        for (const { post, edits } of annotated) {
+          const path = `/api/posts/${post.id}`
+          for (const each of [path, `/posts/${post.slug}`])
+            (await readAnonymously(observer, each)).assertSuccess()
+          const mayBePending = edits.some(({ write, decided }) => decided < write.requests.length)
+          const source = mayBePending ? `${path}/revisions/${post.revision}` : path
+          const { text } = await observer.get(source, token)
+          observer.report.require(
+            notes.every((note) => text.includes(note)),
+            'durability',
+            'only a pending edit moves notes to the history',
+            `${source} lacks a note.`,
+          )
+        }
         for (const { post, word, isRemoved } of added) {
           const path = `/api/posts/${post.id}`
           const response = await observer.get(path, token)
