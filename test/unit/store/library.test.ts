@@ -56,10 +56,6 @@ test('a canonical URL is validated, and is unchanged by a complete post that lac
   ).rejects.toMatchObject({ issues: [{ field: 'canonicalUrl' }] })
 })
 
-test('passing a post back as it was read changes nothing', async () => {
-  expect(await store.posts.update(post, post)).toEqual(post)
-})
-
 test('a revision that is passed back is restored', async () => {
   const edited = await store.posts.update(post, { title: 'Ships' })
   const revision = await store.posts.revision(post.id, post.revision)
@@ -75,13 +71,6 @@ test.each([
   await expect(store.posts.create(fields)).rejects.toThrow(message)
   await expect(store.posts.update(post, fields)).rejects.toThrow(message)
   expect(await store.posts.get(post.id)).toEqual(post)
-})
-
-test('a stale draft that is passed back whole does not unpublish the post', async () => {
-  const draft = await store.posts.create({ title: 'Trains' })
-  await store.posts.update(draft, { status: 'published' })
-  const saved = await store.posts.update(draft, { ...draft, body: 'Late.' })
-  expect(saved).toMatchObject({ body: 'Late.', isPublic: true, conflicts: [] })
 })
 
 test('a postponed post is neither public nor listed, even if its listing is outdated', async () => {

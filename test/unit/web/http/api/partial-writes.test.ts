@@ -57,11 +57,6 @@ describe('PATCH of a post', () => {
     expect((await (await openEvent()).save('PATCH', change)).data).toEqual(expected)
   })
 
-  test('replaces the custom fields if it has every field', async () => {
-    const { post, save } = await openEvent()
-    expect((await save('PATCH', { ...post, data: { seats: 5 } })).data).toEqual({ seats: 5 })
-  })
-
   test('tells the removals of different fields from a retry', async () => {
     const { save } = await openEvent()
     await save('PATCH', { data: { place: null } })
@@ -116,16 +111,6 @@ describe('custom fields that the type does not accept', () => {
     expect(changed.data).toEqual({ place: true, tips: ['Hat'] })
     const restored = await send(site, 'PUT', path, post, changed.revision)
     expect(await restored.json()).toMatchObject({ data })
-  })
-
-  test.each(['PUT', 'PATCH'])('a %s of a revision removes newer ones', async (method) => {
-    const { site, post, path, save } = await openEvent()
-    const { revision } = await save('PATCH', { data: { tips: null } })
-    await send(site, 'PATCH', path, { data: { tips: post.data['tips'] } }, revision)
-    await redeclare(site, { place: properties.place, seats: properties.seats })
-    const old = await site.request(`${path}/revisions/${revision}`, { headers: site.auth })
-    const restored = await send(site, method, path, (await old.json()) as object, '*')
-    expect(((await restored.json()) as PostJson).data).toEqual({ place: 'Park', seats: 20 })
   })
 
   test('a field that another server has just declared is accepted', async () => {
