@@ -101,17 +101,17 @@ describe('the email preferences link', () => {
     expect(await wants()).toBe(false)
   })
 
-  test('can unsubscribe from everything, but not one post, while the comment is unreadable', async () => {
-    await app.form(path, { choice: 'mail' })
-    app.blog.riak.faults.fail(
-      { type: 'comments' },
-      new OperationError('BLOG_UNAVAILABLE', 'no node answers'),
-    )
-    expect(await (await app.get(path)).text()).toContain('value="none"')
-    expect((await app.form(path, { choice: 'post' })).status).toBe(503)
-    expect((await app.form(path, { 'List-Unsubscribe': 'One-Click' })).status).toBe(200)
-    expect(await wants()).toBe(false)
-  })
+  test.each(['BLOG_UNAVAILABLE', 'BLOG_TIMEOUT'] as const)(
+    'can unsubscribe from everything, but not one post, while the comment fails with %s',
+    async (code) => {
+      await app.form(path, { choice: 'mail' })
+      app.blog.riak.faults.fail({ type: 'comments' }, new OperationError(code, 'no node answers'))
+      expect(await (await app.get(path)).text()).toContain('value="none"')
+      expect((await app.form(path, { choice: 'post' })).status).toBe(503)
+      expect((await app.form(path, { 'List-Unsubscribe': 'One-Click' })).status).toBe(200)
+      expect(await wants()).toBe(false)
+    },
+  )
 
   test.each(['post', 'none'])(
     'does not reverse the opt-out "%s" from a stale page',
