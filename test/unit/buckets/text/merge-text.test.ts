@@ -300,3 +300,24 @@ test('lineMap finds the corresponding lines in an edited text', () => {
   expect(lineMap('a\nb\nc\n', 'new\na\nB\nc\n')?.([1, 2])).toEqual([2, 3])
   expect(lineMap('a\nb\nc\n', 'new\na\nB\nc\n')?.([2, 3])).toEqual([3, 4])
 })
+
+describe('a note that one side adds', () => {
+  const base = 'One.\n\nTwo.\n\nThree.\n\nFour.\n'
+
+  test.each([
+    ['cites', `${base}\n[^a]: SECRET\n`, base.replace('One.', 'One.[^a]')],
+    ['fences', base.replace('Three.', '<!-- SECRET -->\n\nThree.'), `\`\`\`\n${base}\`\`\`\n`],
+  ])('conflicts with an edit that %s it', (_, noted, edited) => {
+    for (const merged of [mergeText(base, noted, edited), mergeText(base, edited, noted)]) {
+      expect([noted, edited]).toContain(merged.text)
+      expect(merged.conflicts).toHaveLength(1)
+    }
+  })
+
+  test('merges with other edits, and with the citation of a note that both have seen', () => {
+    const noted = `${base}\n[^a]: Source.\n`
+    const add = (body: string) => body.replace('Three.', '<!-- SECRET -->\n\nThree.')
+    const cited = noted.replace('One.', 'One.[^a]')
+    expect(mergeText(noted, add(noted), cited)).toEqual({ text: add(cited), conflicts: [] })
+  })
+})
