@@ -93,7 +93,7 @@ const writers: Record<string, (app: TestApp, time: string) => Promise<string | u
     const response = await app.form(`/admin/posts/${id}`, fields, session)
     expect(response.status).toBe(303)
     const post = await app.blog.posts.read(id)
-    expect(post?.data?.starts).toBe(post?.publishedAt)
+    expect(post?.data?.['starts']).toBe(post?.publishedAt)
     return post?.publishedAt ?? undefined
   },
 }

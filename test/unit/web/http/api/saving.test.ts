@@ -103,6 +103,12 @@ group('fields', () => {
   row(all, 'tagNames that names no tag is rejected', rejected('tagNames'), async () => {
     return save(await create({ tags: ['Night Ferry'] }), { tagNames: ['Tides'] })
   })
+  row(partial, 'tagNames of a new post must name its tags', rejected('tagNames'), () => {
+    return create({ tags: ['sea'], tagNames: ['Tides'] })
+  })
+  row(whole, 'a null id or revision is ignored', 'New', async () => {
+    return (await save(await create(), { id: null, revision: null, title: 'New' })).title
+  })
   row(partial, 'tagNames respells a tag', ['NIGHT FERRY'], async () => {
     const post = await create({ tags: ['Night Ferry'] })
     return (await save(post, { tagNames: ['NIGHT FERRY'] })).tagNames
@@ -149,6 +155,7 @@ group('custom fields', () => {
     row(partial, 'data with a new type replaces', { x: '1' }, ofCard(() => ({ type: 'free', data: { x: '1' } })))
     row(partial, 'null removes one value', { pages: '9' }, ofBook(() => ({ data: { isbn: null } })))
     row(partial, 'a blank removes one value', { pages: '9' }, ofBook(() => ({ data: { isbn: '' } })))
+    row(partial, 'null removes a value with the name of a method', { x: '1' }, after(() => create({ type: 'free', data: { x: '1' } }), () => ({ data: { toString: null } })))
     row(partial, 'null removes all values', {}, ofCard(() => ({ data: null })))
 
     row(['PUT'], 'data alone keeps undeclared values', { city: 'B', ...undeclared }, ofCard(() => ({ data: { city: 'B' } })))
@@ -326,6 +333,16 @@ group('hidden parts', () => {
     const { revision } = await save(read, copy({ ...read, title: 'A' }))
     return storedBody(await save({ ...read, revision }, copy({ ...read, revision, title: 'B' })))
   })
+  row(
+    partial,
+    'an anonymous body keeps them after its date is cleared',
+    extend(withNote),
+    async () => {
+      const read = await readAnonymously(await noted())
+      const cleared = await save(read, { status: 'draft', publishedAt: null })
+      return storedBody(await save(cleared, { body: extend(read.body) }))
+    },
+  )
   row(partial, 'an edited anonymous body keeps them', extend(withNote), () =>
     editAnonymously(extend),
   )
@@ -353,6 +370,11 @@ group('hidden parts', () => {
     const post = await noted()
     const { body } = await readAnonymously(post)
     return storedBody(await save(await readSummary(post), { body }))
+  })
+  row(['PUT', 'PATCH'], 'a revision without the note is restored on *', plain, async () => {
+    const first = await create()
+    await change(first, { body: withNote })
+    return storedBody(await save(latest(first), await readRevision(first)))
   })
   row(['PATCH'], 'the public text on * keeps them', withNote, async () => {
     return storedBody(await save(latest(await noted()), { body: plain }))
