@@ -192,6 +192,8 @@ interface View {
   readonly states?: readonly State[]
   /** Listings and search omit unlisted posts. */
   readonly isListed?: boolean
+  /** The editor keeps them in the working copy instead of publishing them, so its posts have none. */
+  readonly omitsUnusedFootnotes?: boolean
   readonly read: (post: PostView, selection: readonly string[]) => Promise<Read>
 }
 type Read = Seen & { readonly revision?: string }
@@ -371,6 +373,7 @@ const metaWeblog: Route = {
 }
 
 const editorForm: Route = {
+  omitsUnusedFootnotes: true,
   followsTitle: ['draft', 'dated draft', 'scheduled'],
   states: undeletedStates,
   async open(post) {
@@ -432,6 +435,7 @@ async function check(
     fc.noBias(fc.record({ name: anyName, other: anyName, selection: fc.subarray(selectable) })),
     async (spec, choice) => {
       const fields = { ...spec.fields, ...(view.isListed && { unlisted: undefined }) }
+      if (view.omitsUnusedFootnotes) fields.body = fields.body.replace('[^unused]: NOTE', 'Text.')
       await run(await createPost({ ...spec, fields }), { ...spec, ...choice })
     },
   )
