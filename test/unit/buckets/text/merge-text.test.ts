@@ -309,9 +309,16 @@ describe('a note that one side adds', () => {
     ['fences', base.replace('Three.', '<!-- SECRET -->\n\nThree.'), `\`\`\`\n${base}\`\`\`\n`],
   ])('conflicts with an edit that %s it', (_, noted, edited) => {
     for (const merged of [mergeText(base, noted, edited), mergeText(base, edited, noted)]) {
-      expect([noted, edited]).toContain(merged.text)
+      expect(merged.text).toBe(edited)
       expect(merged.conflicts).toHaveLength(1)
     }
+  })
+
+  test('conflicts without undoing the deletions of either side', () => {
+    const noted = `${base.replace('Two.\n\n', '')}\n[^a]: SECRET\n`
+    const long = (text: string) => text.replace('Three.', 'Three.\n\nMid.\n\nGone.\n\nMore.')
+    const cited = long(base).replace('Gone.\n\n', '').replace('Three.', 'Three.[^a]')
+    expect(mergeText(long(base), long(noted), cited).text).toBe(cited.replace('Two.\n\n', ''))
   })
 
   test('merges with other edits, and with the citation of a note that both have seen', () => {
