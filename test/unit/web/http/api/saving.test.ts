@@ -390,6 +390,10 @@ group('hidden parts', () => {
   row(partial, 'an anonymous revision can be read from the history', withNote, async () => {
     return Reflect.get(await readRevision(await readAnonymously(await noted())), 'body') as unknown
   })
+  row(['PUT'], 'the suffix alone is no revision', 412, async () => {
+    const headers = { ...site.auth, 'if-match': '"-public"' }
+    return (await site.send(`PUT ${path(await create())}`, { body: 'New.' }, headers)).status
+  })
   row(['PUT'], 'an anonymous ETag gets 304', 304, async () => {
     const post = await noted()
     const headers = { 'if-none-match': await readEtag(post) }
@@ -416,6 +420,13 @@ group('slugs', () => {
   row(whole, 'a whole draft is published under its new title', 'final', async () => {
     const post = await draft()
     return stem(await save(post, { ...post, ...retitle(), status: 'published' }))
+  })
+  row(whole, 'a derived one leaves another post’s former URL alone', '-2', async () => {
+    const former = await create()
+    await change(former, { slug: `moved-${count}` })
+    const post = await draft()
+    const { slug } = await save(post, { ...post, title: former.title, status: 'published' })
+    return slug.replace(former.slug, '')
   })
   row(['PATCH'], 'a working copy is published under its new title', 'final', async () => {
     const post = await draft()
@@ -501,6 +512,18 @@ group('pending saves', () => {
   row(whole, 'an unchanged anonymous body keeps its notes', withNote, async () => {
     return (await saveAnonymousCopy(await noted(), () => ({ title: 'New' }))).body
   })
+  row(
+    partial,
+    'an edit that continues from the response keeps the notes',
+    `${withNote}\nMore.`,
+    async () => {
+      const read = await readAnonymously(await noted())
+      await change(latest(read), { summary: 'Later' })
+      const pending = await cutOff[via.name].save(read, { title: 'New' })
+      await site.edit(read.id, { author: 'Ann' })
+      return storedBody(await save(pending, { body: `${pending.body}\nMore.` }))
+    },
+  )
   row(whole, 'an edited anonymous body replaces the source', `${plain}More.`, async () => {
     return (await saveAnonymousCopy(await noted(), ({ body }) => ({ body: `${body}More.` }))).body
   })

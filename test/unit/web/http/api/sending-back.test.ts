@@ -506,7 +506,9 @@ describe.each(routes)('%s', (_, route) => {
       expect([describePost(saved), saved.conflicts]).toEqual([isHtml ? before : expected, []])
     }))
 
-  test.skipIf(route.hasNoBase)('keeps a concurrent change, unless it repeats a retraction', () =>
+  if (route.hasNoBase) return
+
+  test('keeps a concurrent change, unless it repeats a retraction', () =>
     check(route, runs / 2, async (post, { name: candidate, other, selection }) => {
       const { seen, save, retracts } = await route.open(post, selection)
       const before = describePost(post)
@@ -535,8 +537,7 @@ describe.each(routes)('%s', (_, route) => {
       )
       expect(describePost(saved)).toEqual(expected)
       expect(overruled).toEqual(expect.arrayContaining(saved.conflicts.map(({ field }) => field)))
-    }),
-  )
+    }))
 })
 
 test.each(Object.entries(apiViews))('an autosave of %s has only the edited field', (_, view) =>

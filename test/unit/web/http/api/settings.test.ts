@@ -56,11 +56,13 @@ describe.each(['read', 'readAnonymously'] as const)('the ETag of %s', (read) => 
 
   test('is accepted as proxies rewrite it, and after writes that changed no value', async () => {
     const site = await openSite()
-    const stored = await site.change({ about: noted, commentOrigins: [origin], kinds: [book] })
+    await site.change({ about: noted, commentOrigins: [origin], kinds: [book] })
+    const stored = await site.read()
     const { etag, json } = await site[read]()
     const strong = etag.slice(2)
     for (const sent of [etag, strong, strong.replace(/"$/, '-gzip"'), `${etag}, "other"`, '*'])
-      expect(await site.change(json, sent)).toMatchObject({ status: 200, json: stored.json })
+      expect((await site.change(json, sent)).status).toBe(200)
+    expect((await site.read()).json).toEqual(stored.json)
   })
 })
 
@@ -103,8 +105,12 @@ describe('hidden parts', () => {
     const site = await openSite()
     await site.change(withText(noted))
     const { json, etag } = await site.readAnonymously()
-    for (const sent of [undefined, '*', etag])
-      expect((await site.change(json, sent)).json).toMatchObject(withText(noted))
+    const continued = await site.change(json, etag)
+    expect(continued.json).toEqual(json)
+    for (const sent of [continued.etag, undefined, '*']) {
+      expect((await site.change(json, sent)).status).toBe(200)
+      expect((await site.read()).json).toMatchObject(withText(noted))
+    }
     const saved = await site.change(json, (await site.read()).etag)
     expect(saved.status).toBe(200)
     expect(JSON.stringify(saved.json)).not.toContain('SECRET')
@@ -201,7 +207,8 @@ describe('logoUrl', () => {
     const { json } = await site.readAnonymously()
     expect(json).toMatchObject({ logoUrl })
     expect(json.look.logo ?? null).toBe(logo)
-    expect((await site.change(json)).json).toEqual(json)
+    const { look: _look, ...others } = json
+    for (const sent of [json, others]) expect((await site.change(sent)).json).toEqual(json)
   })
 
   test('cannot be set', async () => {
