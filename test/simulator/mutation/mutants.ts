@@ -367,7 +367,7 @@ const checks = {
   'anonymous-edit-reveals-notes': {
     workloads: ['corrections'],
     file: 'src/store/blog/input/sent-post.ts',
-    find: '(await toPublic(merged)) === (await toPublic(sent))',
+    find: 'toParagraphs(await toPublic(merged)) === toParagraphs(shown)',
     replace: 'true',
   },
   'unchanged-pending-save-loses-notes': {

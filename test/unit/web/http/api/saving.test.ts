@@ -352,6 +352,29 @@ group('hidden parts', () => {
     await change(post, { body: `Zero.\n\n${withNote}` })
     return storedBody(await save(read, { body: extend(read.body) }))
   })
+  row(partial, 'an anonymous edit cannot add a note', rejected('body'), () => {
+    return editAnonymously((body) => `${body}\n<!-- mine -->\n`)
+  })
+  row(
+    partial,
+    'an anonymous edit can remove a link’s last use',
+    'Two.\n\n<!-- NOTE -->\n\n[one]: /one\n',
+    () => {
+      return editAnonymously(
+        (body) => body.replace('[One].\n\n', ''),
+        '[One].\n\nTwo.\n\n<!-- NOTE -->\n\n[one]: /one\n',
+      )
+    },
+  )
+  row(
+    partial,
+    'an anonymous edit can add blank lines after a note',
+    ['One.', '<!-- NOTE -->', 'More.'],
+    async () => {
+      const stored = await editAnonymously((body) => `${body}\n\nMore.`, 'One.\n\n<!-- NOTE -->\n')
+      return stored.split(/\n\n+/)
+    },
+  )
   row(partial, 'an anonymous edit cannot fence a note', rejected('body'), () => {
     return editAnonymously((body) => `\`\`\`\n${body}\`\`\`\n`)
   })
@@ -427,6 +450,11 @@ group('slugs', () => {
     const post = await draft()
     const { slug } = await save(post, { ...post, title: former.title, status: 'published' })
     return slug.replace(former.slug, '')
+  })
+  row(all, 'a copy with an earlier title’s slug does not bring it back', 'final', async () => {
+    const own = { ...(await draft()), ...retitle() }
+    const { revision } = await save(own, own)
+    return stem(await save({ ...own, revision }, { ...own, revision, status: 'published' }))
   })
   row(['PATCH'], 'a working copy is published under its new title', 'final', async () => {
     const post = await draft()
