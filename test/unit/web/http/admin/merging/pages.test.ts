@@ -32,7 +32,9 @@ const path = (post: PostView, page: string): string => `/admin/posts/${post.id}/
 const body = 'One.\n\nThe sky is blue.\n\nTwo.\n'
 
 async function createPost(input: PostInput = {}): Promise<PostView> {
-  const { post } = await blog.posts.create({ title: 'Sky', body, ...input }, { by: 'ana' })
+  // With a slug, so that a new title changes nothing else.
+  const fields = { title: 'Sky', slug: 'sky', body, ...input }
+  const { post } = await blog.posts.create(fields, { by: 'ana' })
   return post
 }
 
