@@ -328,13 +328,23 @@ group('hidden parts', () => {
     const post = await noted()
     return storedBody(await save(post, copy(await readAnonymously(post))))
   })
-  row(all, 'an anonymous copy that is saved twice keeps them', withNote, async () => {
+  row(['PUT', 'PATCH'], 'an anonymous copy that is saved twice keeps them', withNote, async () => {
     const read = await readAnonymously(await noted())
     const { revision } = await save(read, copy({ ...read, title: 'A' }))
     return storedBody(await save({ ...read, revision }, copy({ ...read, revision, title: 'B' })))
   })
   row(
-    partial,
+    ['update'],
+    'the response has the source, and a revision that can delete them',
+    [withNote, plain],
+    async () => {
+      const read = await readAnonymously(await noted())
+      const saved = await save(read, { body: read.body, title: 'New' })
+      return [saved.body, (await save(saved, { body: plain })).body]
+    },
+  )
+  row(
+    ['PATCH'],
     'an anonymous body keeps them after its date is cleared',
     extend(withNote),
     async () => {
