@@ -9,6 +9,7 @@ import {
   comments,
 } from '../../buckets/comments/bucket.ts'
 import type { CommentStatus, CommentText } from '../../buckets/comments/schema.ts'
+import { joinByline } from '../../buckets/names.ts'
 import type { Crosspost, PostFields } from '../../buckets/posts/fields/post-fields.ts'
 import {
   addMemberships,
@@ -41,6 +42,20 @@ const clock = fc.integer({ min: 0, max: 8_640_000_000_000_000 })
 
 const original: Crosspost = { site: 'other', post: 'id', title: '' }
 
+/** Lists of names that are full of separators, quotes and backslashes. */
+export const authorNames: fc.Arbitrary<string[]> = fc.array(
+  fc
+    .array(
+      fc.constantFrom(...'Al Bo É cy Al, É, and & Jr. (Lab, x) (y) "Z" " \\ \\and ,\\'.split(' ')),
+      {
+        minLength: 1,
+        maxLength: 4,
+      },
+    )
+    .map((words) => words.join(' ')),
+  { minLength: 1, maxLength: 3 },
+)
+
 const ownFields: fc.Arbitrary<PostFields> = fc.record({
   title: text(10),
   body: text(300),
@@ -51,6 +66,7 @@ const ownFields: fc.Arbitrary<PostFields> = fc.record({
   kind: fc.constantFrom('post', 'post', 'post', 'page'),
   author: fc.oneof(
     text(5),
+    authorNames.map((names) => joinByline(names) ?? names.join(', ')),
     fc.constantFrom(
       'Ana Lund, BEN-, ana  lund',
       ' É. Roy, Jr.',
