@@ -68,7 +68,7 @@ export function* sizePosts(count: number, length: PostLength = 'short'): Generat
 export function toSourceItem(post: SourcePost): SourceItem {
   return {
     post,
-    original: { text: post.body, syntax: 'markdown', fields: [] },
+    original: { text: post.body, syntax: 'markdown' },
     resolveFiles: () => Promise.resolve({ body: post.body, files: [], notes: [] }),
   }
 }

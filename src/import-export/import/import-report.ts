@@ -9,9 +9,12 @@ import {
   isFinding,
   replacedBytes,
   templateNotes,
+  unusedFields,
   type CountedKind,
   type Note,
 } from './text/notes.ts'
+import { truncate } from './text/plain-text.ts'
+import { compareText, oneLine } from '../../common/encoding/text.ts'
 import { limits } from '../../common/limits.ts'
 
 export { differenceKinds } from './run/difference-notes.ts'
@@ -21,6 +24,7 @@ export { CountedNotes } from './text/notes.ts'
 const summaryLinesMax = 23
 const kindsMax = 30
 const examplesMax = 3
+const namesMax = 40
 
 const losses: readonly string[] = [
   visibilityKinds,
@@ -28,6 +32,7 @@ const losses: readonly string[] = [
   findings,
   missingFiles,
   lostUrls,
+  [unusedFields],
   // Unlike the differences, conflicts cannot be listed by a later dry run.
   [conflictKind],
   differenceKinds,
@@ -45,17 +50,26 @@ function rank({ kind }: CountedKind): number {
   return losses.length + (/^skipped|draft|conflict|rejected|not |nothing/.test(kind) ? 0 : 1)
 }
 
-/** One line for each distinct finding, the most frequent first. A field counts as one finding whatever its values. */
+/** One line for each distinct finding, the most frequent first. */
 function listExamples({ kind, examples }: CountedKind): readonly string[] {
   const groups = new Map<string, { line: string; count: number }>()
   for (const { origin, text } of examples) {
     const line = `    ${origin}: ${text}`
-    const key = kind === findings.fields ? text.replace(/ = .*/, '') : isFinding(kind) ? text : line
+    const key = isFinding(kind) ? text : line
     groups.getOrInsert(key, { line, count: 0 }).count += 1
   }
   return [...groups.values()]
     .sort((a, b) => b.count - a.count)
     .map(({ line, count }) => (count > 1 ? `${line} (${count} times)` : line))
+}
+
+/** Names with their counts, the most frequent first. */
+function formatNames(names: ReadonlyMap<string, number>, shownMax: number): string {
+  const shown = [...names]
+    .sort(([a, m], [b, n]) => n - m || compareText(a, b))
+    .slice(0, shownMax)
+    .map(([name, count]) => `${truncate(oneLine(name), 60)} (${count})`)
+  return shown.join(', ') + (names.size > shownMax ? ` and ${names.size - shownMax} more` : '')
 }
 
 /** @returns the lines, and whether they mention every note. */
@@ -72,7 +86,7 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
     .sort((a, b) => rank(a) - rank(b))
   const sections = kinds.slice(0, kindsMax).map((counted) => ({
     ...counted,
-    available: countedOnly.has(counted.kind) ? [] : listExamples(counted),
+    available: countedOnly.has(counted.kind) || counted.names ? [] : listExamples(counted),
     shown: 0,
   }))
   // Every kind gets its first example before any gets a second.
@@ -84,14 +98,15 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
   for (let round = 0; round < examplesMax; round++)
     for (const section of byNeed)
       if (round < section.available.length && linesLeft-- > 0) section.shown += 1
-  const lines = sections.flatMap(({ kind, count, available, shown }) => [
-    `${kind}: ${count}`,
+  const lines = sections.flatMap(({ kind, count, names, available, shown }) => [
+    `${kind}: ${names ? formatNames(names, namesMax) : count}`,
     ...available.slice(0, shown),
   ])
   if (incomplete > 0)
     lines.unshift(`posts with missing content or leftover template syntax: ${incomplete}`)
   const isComplete =
-    kinds.length === sections.length && sections.every(({ count, shown }) => count === shown)
+    kinds.length === sections.length &&
+    sections.every(({ count, names, shown }) => (names ? names.size <= namesMax : count === shown))
   return { lines, isComplete }
 }
 
@@ -99,11 +114,14 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
 export function listNotes({ noted }: Pick<ImportReport, 'noted'>): readonly string[] {
   const lines = noted
     .toSorted((a, b) => rank(a) - rank(b))
-    .flatMap(({ kind, examples }) =>
-      examples.map(({ origin, text }) => formatNote(origin, { kind, text })),
+    .flatMap(({ kind, examples, names }) =>
+      names
+        ? `${kind}: ${formatNames(names, Infinity)}`
+        : examples.map(({ origin, text }) => formatNote(origin, { kind, text })),
     )
   const more =
-    noted.reduce((sum, { count }) => sum + count, 0) - Math.min(lines.length, limits.importNotesMax)
+    noted.reduce((sum, { count, names }) => sum + (names ? 1 : count), 0) -
+    Math.min(lines.length, limits.importNotesMax)
   return [
     ...lines.slice(0, limits.importNotesMax),
     ...(more > 0

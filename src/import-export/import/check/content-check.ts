@@ -5,7 +5,6 @@ import { limits } from '../../../common/limits.ts'
 import type { Rendering, RenderWarning } from '../../../content/syntax/render-result.ts'
 import { decodeUri, oneLine, unique } from '../../../common/encoding/text.ts'
 import type { OriginalPost, SourcePost } from '../source/import-source.ts'
-import type { SourceField } from '../text/attachments.ts'
 import { replaceEnclosed } from '../../../content/syntax/fences.ts'
 import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { literalRanges } from '../text/literals.ts'
@@ -14,15 +13,11 @@ import { splitWords } from '../text/words.ts'
 import { decoratingScript, type Content } from './html-content.ts'
 import { splitPlainLines } from './plain-lines.ts'
 import { RenderedPost } from './rendered-post.ts'
-import { isPhrase, isUrl, placeholder, readSource, templateTag } from './source-content.ts'
+import { placeholder, readSource, templateTag } from './source-content.ts'
 
 const findingCharsMax = 100
 /** Per post and kind of finding. */
 const findingsMax = 100
-
-/** Fields that the importers map themselves, or that are meant for search engines, social networks and the theme. */
-const metadataField =
-  /^(?:title|url|path|slug|guid|alias(?:es)?|summary|description|excerpt|byline|creator|status|access|type|not public|comments?)(?:\.|$)|(?:^|[^a-z])(?:og|meta|seo|tags?|topics?|keywords?|menu|css|js|scripts?|time|created|published|modified)(?![a-z])|author|categor|taxonom|date|canonical|permalink|redirect|layout|class|style|icon|thumb|teaser|twitter|bluesky|mastodon|syndicat|social|share|navigation|linktitle|sidebar|passw|passphrase|wordpress|blogger|rank_math/i
 
 /** Template tags, closing shortcodes, attribute lists, callouts, directives, TeX and Markdown links that show as text. */
 const leftoverSyntax = new RegExp(
@@ -102,12 +97,6 @@ export async function checkContent(
       ...findLeftovers(original, rendered.content),
       ...findCodeMarkers(post.body),
     ]),
-    ...toNotes(
-      findings.fields,
-      original.fields
-        .filter((field) => isFieldMissing(field, post, rendered))
-        .map((field) => field.join(' = ')),
-    ),
   ]
   return { notes, content: rendered.content }
 }
@@ -142,26 +131,6 @@ function findMissingText({ text, labels }: Content, rendered: RenderedPost): rea
 
 function findMissingUrls({ links, media }: Content, rendered: RenderedPost): readonly string[] {
   return unique([...media, ...links]).filter((url) => !rendered.matchUrl(url))
-}
-
-function isFieldMissing(
-  [name, value]: SourceField,
-  post: SourcePost,
-  rendered: RenderedPost,
-): boolean {
-  if (metadataField.test(name) || value.length > limits.importTextCharsMax) return false
-  if (isUrl(value)) {
-    const isPermalink = name === 'link' && value.includes(post.slug)
-    return !isPermalink && !rendered.matchUrl(value)
-  }
-  const content = readSource({ text: value, syntax: 'markdown', fields: [] })
-  if (findMissingUrls(content, rendered).length > 0) return true
-  // Single words are usually settings, and so is data that PHP serialised.
-  return (
-    isPhrase(value) &&
-    !/^a:\d+:\{|^audio\/|^video\//m.test(value) &&
-    findMissingText(content, rendered).length > 0
-  )
 }
 
 function findCodeMarkers(body: string): readonly string[] {

@@ -22,12 +22,12 @@ const layoutParameter =
 const labelParameter = /^(?:alt|caption|title|text|content|author|label|summary)$/
 
 /** A web URL, or the path of a media file. */
-export const isUrl = (value: string): boolean =>
+const isUrl = (value: string): boolean =>
   /^(?:https?:)?\/\/\S+$|^[^\n<>]{1,300}\.(?:png|jpe?g|gif|webp|avif|svg|mp[34]|m4[av]|og[gv]|wav|webm|mov|pdf)$/i.test(
     value,
   )
 
-export const isPhrase = (value: string): boolean =>
+const isPhrase = (value: string): boolean =>
   /\p{L}{2}[,.:!?]?\s+\p{L}|[\u3040-\u9fff]{2}/u.test(value)
 
 const linkHtml = (url: string): string => ` <a href="${url.replaceAll('"', '%22')}"> </a>`

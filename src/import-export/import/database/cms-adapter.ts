@@ -15,6 +15,8 @@ export interface CmsAdapter {
   readonly schema: Schema
   /** Filters out bulky rows such as revisions. It also receives rows of other CMSs that use the same table names. */
   readonly isNeeded?: (table: string, row: SqlRow) => boolean
+  /** Replaces bulky values in the rows that are needed. */
+  readonly shorten?: (table: string, row: SqlRow) => SqlRow
   /** @param nowMs - used to detect expired posts. */
   readonly records: (
     rows: (table: string) => readonly SqlRow[],

@@ -36,8 +36,12 @@ export const wordpress: CmsAdapter = {
     (table !== 'posts' || !/^(?:revision|oembed_cache)$/.test(row.get('post_type') ?? '')) &&
     // Skip spam, as WXR exports do. It can outweigh all other data.
     (table !== 'comments' || !/spam|trash/.test(row.get('comment_approved') ?? '')) &&
-    (table !== 'postmeta' || isWantedMeta(row.get('meta_key') ?? '')) &&
     settings.test(row.get('option_name') ?? 'home'),
+  // Of other meta, the report needs only the name and whether it is empty.
+  shorten: (table, row) =>
+    table === 'postmeta' && row.get('meta_value') && !isWantedMeta(row.get('meta_key') ?? '')
+      ? new Map([...row, ['meta_value', '?']])
+      : row,
   records: (rows) => readRecords(new Tables(schema, rows)),
 }
 

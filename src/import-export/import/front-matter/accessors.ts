@@ -2,7 +2,8 @@
 
 import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
 import { unique } from '../../../common/encoding/text.ts'
-import type { SourceField } from '../text/attachments.ts'
+import type { SourceField } from '../text/source-fields.ts'
+import { deriveTable } from './watched-table.ts'
 import { stripInlineHtml } from '../html/html-tree.ts'
 
 /** Joins all authors into one byline. The field may be a string, a list, or tables with a name. */
@@ -45,6 +46,7 @@ export function readNames(value: MetadataValue | undefined): readonly string[] {
   if (typeof value === 'string') return [value]
   if (isTable(value)) {
     const name = ['name', 'title', 'display_name', 'login', 'id', 'slug']
+      .values()
       .map((key) => value.get(key))
       .find((text) => typeof text === 'string')
     return typeof name === 'string' ? [name] : []
@@ -110,7 +112,7 @@ export function isTrue(value: MetadataValue | undefined): boolean {
 
 /** Adds defaults for names that the front matter does not have. */
 export function withDefaults(metadata: MetadataTable, defaults: MetadataTable): MetadataTable {
-  return defaults.size === 0 ? metadata : new Map([...defaults, ...metadata])
+  return defaults.size === 0 ? metadata : deriveTable(metadata, [...defaults, ...metadata])
 }
 
 /** Every string in front matter, with the path of its field. */

@@ -16,6 +16,7 @@ import { oneLine } from '../../../common/encoding/text.ts'
 import { truncate } from '../text/plain-text.ts'
 import type { MetadataTable } from './parse-metadata.ts'
 import { readNames, getTable, getStrings } from './accessors.ts'
+import { deriveTable } from './watched-table.ts'
 import { findProtectedSection } from './protected-sections.ts'
 
 const yes = /^(?:true|yes|y|on|1)$/i
@@ -38,7 +39,9 @@ export function markUnpublished(
   metadata: MetadataTable,
   reason: string | undefined,
 ): MetadataTable {
-  return reason === undefined ? metadata : new Map([...metadata, [notPublicName, reason]])
+  return reason === undefined
+    ? metadata
+    : deriveTable(metadata, [...metadata, [notPublicName, reason]])
 }
 
 const listingName = 'generated listing'
@@ -93,6 +96,12 @@ const notPublic =
 const publicAudience =
   /^(?:|public|published|visible|unlisted|all|everyone|open|default|normal|show)$/i
 
+/** Whether `resolveStatus` or `readFlags` understands the value. Themes use the same keys for other purposes. */
+export const isKnownSetting = (text: string): boolean =>
+  [yes, no, draftState, notPublic, publicAudience, /^(?:closed|publish|always|\d+)$/i].some(
+    (known) => known.test(text.trim()),
+  )
+
 /** A folder of drafts, or Hashnode's `draft-63a1d329ebacaba8a3b2e619.md`. */
 const draftPath = new RegExp(
   `(?:^|/)(?:[_.]?(?:${draftWords})/|unfinished[-_ ][^/]*/|draft-[\\da-f]{24}\\.md$)`,
@@ -146,10 +155,7 @@ export function readFlags(metadata: MetadataTable): Flags {
   const matches = (pattern: RegExp, ...names: readonly string[]): boolean =>
     listEntries(normalized, names).some(([, text]) => pattern.test(text))
   const [list = ''] = readNames(getTable(normalized, 'build')?.get('list'))
-  const withParams = new Map([
-    ...normalized,
-    ...normalizeKeys(getTable(normalized, 'params') ?? new Map()),
-  ])
+  const params = normalizeKeys(getTable(normalized, 'params') ?? new Map())
   return {
     commentsClosed:
       matches(no, 'comments', 'comment', 'allowcomments') ||
@@ -163,14 +169,21 @@ export function readFlags(metadata: MetadataTable): Flags {
       matches(yes, 'unlisted', 'isunlisted') ||
       matches(no, 'listed') ||
       matches(/^unlisted$/i, ...statusKeys) ||
-      listEntries(withParams, hiddenFromKeys).some(([, text]) => yes.test(text)) ||
+      hiddenFromKeys.some((name) =>
+        getStrings(params.has(name) ? params : normalized, name).some((text) =>
+          yes.test(text.trim()),
+        ),
+      ) ||
       no.test(list),
   }
 }
 
 /** Strips `-`, `_` and spaces from keys, so that `publish_date`, `publish-date` and `publishDate` are equivalent. */
 export function normalizeKeys(metadata: MetadataTable): MetadataTable {
-  return new Map([...metadata].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]))
+  return deriveTable(
+    metadata,
+    [...metadata].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]),
+  )
 }
 
 /** Returns a key-value pair for each string under the given keys, including list items. */

@@ -15,6 +15,7 @@ import { missingFiles, type ImportedFile } from '../source/import-source.ts'
 import { importedFile, type FoundFile, type SourceFolder } from '../source/source-folder.ts'
 import { stripExtension } from '../source/file-names.ts'
 import type { Note } from '../text/notes.ts'
+import type { SourceFields } from '../text/source-fields.ts'
 import { findDestinations, isImagePath } from '../text/links.ts'
 import { getList, getString, getTable } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
@@ -231,14 +232,20 @@ export async function withLeadImage(
   body: string,
   images: readonly LeadImage[],
   find: (target: string) => Promise<ImportedFile | undefined>,
+  used?: SourceFields,
 ): Promise<string> {
   for (const { target, alt, caption } of images) {
     const file = target.slice(target.lastIndexOf('/') + 1)
-    if (findDestinations(body).some((link) => link.target.includes(file))) return body
+    if (findDestinations(body).some((link) => link.target.includes(file))) {
+      used?.keep(target)
+      return body
+    }
     // Some themes resolve the path from the site's root even without a slash.
     for (const item of [target, `/${target}`]) {
       const exists = /^https?:/i.test(item) || (await find(item)) !== undefined
-      if (exists) return `${figureMarkdown({ source: item, alt, caption })}\n\n${body}`
+      if (!exists) continue
+      used?.keep(target, alt, caption, ...caption.split(' – '))
+      return `${figureMarkdown({ source: item, alt, caption })}\n\n${body}`
     }
   }
   return body

@@ -40,6 +40,7 @@ import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
 import { isZipName, openFolder } from '../source/zip-folder.ts'
+import { SourceFields } from '../text/source-fields.ts'
 import { inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** Reads all records, from the first one on. Only the first pass has a listener. */
@@ -180,8 +181,9 @@ async function* readPosts(
     const names = plan.renamed.get(number++) ?? deriveIdAndSlug(part.post)
     const inline = new InlineFiles()
     const text = inline.extract(part.post.text)
-    const post = readPost({ ...part.post, text }, names, plan, options)
-    const { comments = [], skippedComments = 0, customFields = [], isMarkdown = false } = part.post
+    const { fields = new SourceFields(part.post.customFields ?? []) } = part.post
+    const post = readPost({ ...part.post, text, fields }, names, plan, options)
+    const { comments = [], skippedComments = 0, isMarkdown = false } = part.post
     if (skippedComments > 0) {
       const mib = limits.wxrCommentsCharsMax / 1_048_576
       const text = `${skippedComments} of its comments exceeded the limit of ${mib} MiB per post`
@@ -189,12 +191,8 @@ async function* readPosts(
     }
     yield {
       post,
-      original: {
-        text,
-        syntax: isMarkdown ? 'markdown' : 'html',
-        fields: customFields,
-        site: plan.site,
-      },
+      original: { text, syntax: isMarkdown ? 'markdown' : 'html', site: plan.site },
+      fields,
       resolveFiles: (storedBody) =>
         resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline, plan),
       comments: (id) =>

@@ -6,7 +6,8 @@
  */
 
 import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
-import type { Enclosure, SourceField } from '../text/attachments.ts'
+import type { Enclosure } from '../text/attachments.ts'
+import type { SourceField, SourceFields } from '../text/source-fields.ts'
 
 export type OldStatus =
   | 'published'
@@ -105,6 +106,8 @@ export interface OldPost {
   /** The block editor's footnotes, as JSON. */
   readonly footnotes?: string
   readonly customFields?: readonly SourceField[]
+  /** What the format has read of its fields. By default, none of the custom fields. */
+  readonly fields?: SourceFields
   /** If absent, the custom fields are searched for one. */
   readonly enclosure?: Enclosure | undefined
 }

@@ -21,6 +21,7 @@ import { commentAuthor, commentBody } from '../html/post-html.ts'
 import { hasMembersOnlySection } from './shortcodes.ts'
 import { extractPlainText, convertWordPressBody } from './wordpress-text.ts'
 import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
+import type { SourceFields } from '../text/source-fields.ts'
 import { isImagePath } from '../text/links.ts'
 
 /** @returns why the item is skipped, or undefined if it is imported. */
@@ -64,7 +65,7 @@ const globalKey = /^[a-z][a-z\d+.-]*:(?!\/\/(?:localhost|127\.))/i
  * @param options.zone - for dates without one.
  */
 export function readPost(
-  post: OldPost,
+  post: OldPost & { readonly fields: SourceFields },
   { id, slug }: IdAndSlug,
   plan: PostPlan,
   { html, zone }: { readonly html: 'keep' | 'markdown'; readonly zone: string },
@@ -92,9 +93,9 @@ export function readPost(
   const byline =
     joinCoAuthors(post.authors ?? [], plan) ||
     sanitizeText(stripInlineHtml(plan.authors.get(author) ?? author), [])
-  const { customFields = [], enclosure = findEnclosure(customFields) } = post
+  const { customFields = [], fields, enclosure = findEnclosure(customFields, fields) } = post
   const kind = post.type === 'page' ? 'page' : 'post'
-  const linked = rewriteLinks(withExternalLink(body, customFields), plan, notes, {
+  const linked = rewriteLinks(withExternalLink(body, customFields, fields), plan, notes, {
     oldUrl: plan.toOldUrl(post.link ?? ''),
     path: postPath(kind, slug),
   })

@@ -3,9 +3,7 @@
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { escapeHtml, unescapeHtml } from '../../../common/encoding/text.ts'
 import { findLinkTargets } from './links.ts'
-
-/** A front matter or custom field. Nested names are joined with dots. */
-export type SourceField = readonly [name: string, value: string]
+import type { SourceField, SourceFields } from './source-fields.ts'
 
 export interface Enclosure {
   readonly url: string
@@ -21,13 +19,16 @@ export function mediaType({ url, type = '' }: Enclosure): string | undefined {
   return candidates.find((item) => /^(?:audio|video)\/[\w.+-]+$/.test(item ?? ''))
 }
 
-/** A file in any other field may not have been public. The content check reports it instead. */
+/** A file in any other field may not have been public. It is reported as unused instead. */
 const mediaField =
   /audio|sound|podcast|episode|enclosure|media|video|mp[34]|m4a|ogg|^file(?:_?url)?$/i
 const restrictedField = /premium|member|paid|private|patr(?:e)?on/i
 
 /** The first field that names an audio or video file, audio preferred. WordPress adds size and type on further lines. */
-export function findEnclosure(fields: readonly SourceField[]): Enclosure | undefined {
+export function findEnclosure(
+  fields: readonly SourceField[],
+  used: SourceFields,
+): Enclosure | undefined {
   const size = fields.find(
     ([name, value]) => /(?:bytes|file_?size(?:_raw)?)$/.test(name) && /^\d+$/.test(value),
   )
@@ -38,9 +39,11 @@ export function findEnclosure(fields: readonly SourceField[]): Enclosure | undef
       .map((line) => line.trim())
     const isFile =
       /^(?:https?:\/)?\/|^\S+$/.test(url) && mediaField.test(name) && !restrictedField.test(name)
-    return isFile && mediaType({ url, type }) !== undefined ? [{ url, bytes, type }] : []
+    return isFile && mediaType({ url, type }) !== undefined ? [{ url, bytes, type, value }] : []
   })
-  return files.find((file) => mediaType(file)?.startsWith('audio') === true) ?? files[0]
+  const found = files.find((file) => mediaType(file)?.startsWith('audio') === true) ?? files[0]
+  if (found) used.keep(found.value, found.bytes)
+  return found
 }
 
 /** Puts a player above the body, unless the body already plays the file. */
@@ -61,7 +64,11 @@ const linkField =
   /^(?:(?:params|extra)\.)?(?:(?:external|ext|(?:format)?link|linkedlist|redirect|target)(?:url|link|to)?|href|linksto|(?:bookmark|like|repost)(?:of)?|inreplyto)$/
 
 /** Puts the target of a link post below the body, unless the body already links to it. */
-export function withExternalLink(body: string, fields: readonly SourceField[]): string {
+export function withExternalLink(
+  body: string,
+  fields: readonly SourceField[],
+  used: SourceFields,
+): string {
   // Converters from WordPress store the post's own permalink as `link`.
   const isConverted = fields.some(([name]) => /^(?:wordpress|post)_id$/.test(name))
   const [, url] =
@@ -71,6 +78,7 @@ export function withExternalLink(body: string, fields: readonly SourceField[]): 
         /^https?:\/\/[^\s<>]+$/.test(value) &&
         !(isConverted && name === 'link'),
     ) ?? []
+  used.keep(url)
   if (url === undefined || findLinkTargets(body).has(url)) return body
   const link = `<${url}>`
   return body.trim() === '' ? `${link}\n` : `${body.trimEnd()}\n\n${link}\n`

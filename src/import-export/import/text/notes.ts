@@ -13,6 +13,8 @@ export interface Note {
    * the site, or the `item` itself, which is truncated or was not understood.
    */
   readonly doubt?: 'setting' | 'item'
+  /** The names of unused fields, which are counted separately. */
+  readonly names?: readonly string[]
 }
 
 export const findDoubt = (post: { readonly notes: readonly Note[] }): Note | undefined =>
@@ -33,8 +35,9 @@ export const findings = {
   tags: 'unconverted tags',
   syntax: 'leftover syntax',
   links: 'broken links',
-  fields: 'missing fields',
 } as const
+
+export const unusedFields = 'unused fields'
 
 export const isFinding = (kind: string): boolean => Object.values<string>(findings).includes(kind)
 
@@ -49,6 +52,8 @@ export interface CountedKind {
   readonly count: number
   /** The first 3 occurrences, or the first 200 skipped items, or the first 5,000 findings. */
   readonly examples: readonly { readonly origin: string; readonly text: string }[]
+  /** How many of the notes have each name. */
+  readonly names?: ReadonlyMap<string, number>
 }
 
 const examplesMax = 3
@@ -61,7 +66,7 @@ const otherKinds = 'other notes'
 export class CountedNotes {
   readonly #kinds = new Map<
     string,
-    { count: number; readonly examples: { origin: string; text: string }[] }
+    { count: number; examples: { origin: string; text: string }[]; names?: Map<string, number> }
   >()
 
   readonly #examplesMax: number | undefined
@@ -71,11 +76,18 @@ export class CountedNotes {
     this.#examplesMax = limit
   }
 
-  add(origin: string, { kind, text, isSkipped }: Note): void {
+  add(origin: string, { kind, text, isSkipped, names }: Note): void {
     const name =
-      isFinding(kind) || this.#kinds.has(kind) || this.#kinds.size < kindsMax ? kind : otherKinds
+      isFinding(kind) || names || this.#kinds.has(kind) || this.#kinds.size < kindsMax
+        ? kind
+        : otherKinds
     const entry = this.#kinds.getOrInsert(name, { count: 0, examples: [] })
     entry.count += 1
+    for (const each of names ?? []) {
+      const counts = (entry.names ??= new Map())
+      const key = counts.has(each) || counts.size < findingsMax ? each : '…'
+      counts.set(key, (counts.get(key) ?? 0) + 1)
+    }
     const limit = isFinding(kind) ? findingsMax : isSkipped === true ? skippedMax : examplesMax
     if (entry.examples.length < (this.#examplesMax ?? limit)) entry.examples.push({ origin, text })
   }
@@ -83,7 +95,7 @@ export class CountedNotes {
   /** The most frequent first. */
   kinds(): readonly CountedKind[] {
     return [...this.#kinds]
-      .map(([kind, { count, examples }]) => ({ kind, count, examples }))
+      .map(([kind, entry]) => ({ kind, ...entry }))
       .sort((a, b) => b.count - a.count)
   }
 }

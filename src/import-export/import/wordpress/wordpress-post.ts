@@ -5,6 +5,7 @@ import type { Row } from '../text/csv.ts'
 import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
 import { asArray, asString, asObject } from '../text/json-values.ts'
 import { tryParseJson } from '../../../common/encoding/json.ts'
+import { SourceFields } from '../text/source-fields.ts'
 import { tableKey, cellsHtml } from '../old-blog/shortcodes.ts'
 
 export const postColumns =
@@ -25,7 +26,6 @@ export interface WordPressPost {
   /** The date with its UTC offset. Only WXR exports have it. */
   readonly pubDate?: string
   readonly terms: readonly OldTerm[]
-  /** Only what `isWantedMeta` accepts. */
   readonly meta: readonly (readonly [key: string, value: string])[]
   readonly comments: readonly WordPressComment[]
   /** The number of comments dropped because of the size limit. */
@@ -67,6 +67,10 @@ const isCustomField = (key: string): boolean =>
   !knownMeta.has(key) && /^[^_]|:enclosure$|^_links_to$|^_format_/.test(key)
 
 export const isWantedMeta = (key: string): boolean => knownMeta.has(key) || isCustomField(key)
+
+/** Locks, caches, counters, scores, and records of what was already sent or converted. */
+const bookkeeping =
+  /^_?(?:edit_(?:last|lock)|encloseme|pingme|oembed_|wp_(?:old_date|trash_meta_|desired_post_slug|page_template)|wpas_|wpcom_is_markdown|publicize_|jetpack_(?:related_posts_cache|post_was_ever_published)|last_editor_used_jetpack|rest_api_|dsq_|timeline_notification|yoast_wpseo_(?:linkdex|content_score|estimated-reading-time|wordproof)|rank_math_(?:\w*score|internal_links_processed|analytic_object_id))/
 
 const statuses: Readonly<Record<string, OldStatus>> = {
   '': 'published',
@@ -112,6 +116,11 @@ export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord>
 
 function toOldPost(post: WordPressPost): OldPost {
   const row = trimValues(post.row)
+  const fields = new SourceFields(post.meta, bookkeeping)
+  const read = (name: string): readonly string[] => {
+    fields.use(name)
+    return getMeta(post, name)
+  }
   const authors = post.terms.filter(({ taxonomy }) => taxonomy === 'author')
   // The taxonomies of the Polylang plugin.
   const language = post.terms.find(({ taxonomy }) => taxonomy === 'language')
@@ -124,9 +133,7 @@ function toOldPost(post: WordPressPost): OldPost {
     type: row.post_type || 'post',
     status: statuses[row.post_status] ?? 'other',
     hasPassword: row.post_password !== '',
-    isForMembers: post.meta.some(
-      ([key, value]) => accessMeta.includes(key) && !unrestricted.test(value),
-    ),
+    isForMembers: accessMeta.flatMap(read).some((value) => !unrestricted.test(value)),
     isSticky: post.isSticky,
     areCommentsClosed: row.comment_status === 'closed',
     title: row.post_title,
@@ -148,11 +155,12 @@ function toOldPost(post: WordPressPost): OldPost {
     skippedComments: post.skippedComments ?? 0,
     isEdited:
       authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
-    formerSlugs: getMeta(post, '_wp_old_slug'),
-    canonicalUrl: canonicalMeta.flatMap((key) => getMeta(post, key)).find(Boolean) ?? '',
-    featuredImageId: getMeta(post, '_thumbnail_id')[0] ?? '',
+    formerSlugs: read('_wp_old_slug'),
+    canonicalUrl: canonicalMeta.flatMap(read).find(Boolean) ?? '',
+    featuredImageId: read('_thumbnail_id')[0] ?? '',
+    fields,
     customFields: post.meta.filter(([key]) => isCustomField(key)),
-    footnotes: getMeta(post, 'footnotes')[0] ?? '',
+    footnotes: read('footnotes')[0] ?? '',
   }
 }
 

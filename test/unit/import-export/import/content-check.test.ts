@@ -57,9 +57,9 @@ async function check(
 }
 
 const post = (body: string, fields = ''): string => `---\ntitle: Pond\n${fields}\n---\n${body}\n`
-const wxr = (html: string, more = ''): string =>
+const wxr = (html: string): string =>
   '<rss xmlns:wp="http://wordpress.org/export/1.2/"><channel><item><title>Pond</title>' +
-  `<content:encoded><![CDATA[${html}]]></content:encoded>${more}</item></channel></rss>`
+  `<content:encoded><![CDATA[${html}]]></content:encoded></item></channel></rss>`
 
 test.each([
   [post('{{< card blurb="Newts hatch early" >}}'), 'missing text: "Newts hatch early"'],
@@ -86,21 +86,9 @@ test.each([
     post('<script src="https://a.example/map.js"></script>'),
     'removed elements: <script src="https://a.example/map.js">',
   ],
-  [post('Wet.', 'steps: [Dig a hole]'), 'missing fields: steps = Dig a hole'],
-  [post('Wet.', 'gallery:\n  - file: newt.jpg'), 'missing fields: gallery.file = newt.jpg'],
   [post('![](/img/newt.jpg)'), 'missing images: /img/newt.jpg was not found'],
 ])('the content check reports the loss in %j', async (text, finding) => {
   expect(await check('a.md', { 'a.md': text })).toContain(`a.md: ${finding}`)
-})
-
-test('the content check reports a WordPress custom field, but not plugin data', async () => {
-  const meta = ['source', '_cache'].map(
-    (key) =>
-      `<wp:postmeta><wp:meta_key>${key}</wp:meta_key><wp:meta_value>https://a.example/b</wp:meta_value></wp:postmeta>`,
-  )
-  expect(await check('a.xml', { 'a.xml': wxr('Wet.', meta.join('')) })).toBe(
-    '"Pond": missing fields: source = https://a.example/b',
-  )
 })
 
 const html = '<p>Frogs sing.</p><p>Herons | <a href="https://a.example/h">wait</a></p>'
@@ -176,7 +164,6 @@ test('a plain paragraph that the conversion drops is reported', async () => {
   const original = {
     text: 'Frogs sing.\n\nHerons never eat toads.',
     syntax: 'markdown',
-    fields: [],
   } as const
   const read = readMarkdownPost({
     path: 'a.md',
@@ -301,7 +288,7 @@ test.each(['markdown', 'html', 'rest'] as const)(
   'malformed %s is read without an error',
   async (syntax) => {
     const expectStart = (text: string): void => {
-      expect(readSource({ text: `Start\n\n${text}`, syntax, fields: [] }).text).toContain('Start')
+      expect(readSource({ text: `Start\n\n${text}`, syntax }).text).toContain('Start')
     }
     await fc.assert(fc.property(fc.string({ unit: fc.constantFrom(...markup) }), expectStart), {
       seed: 1,

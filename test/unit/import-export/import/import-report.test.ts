@@ -20,12 +20,10 @@ function count(
   return counted.kinds()
 }
 
-test('the summary lists lost text first, groups a repeated field and only counts theme files', () => {
+test('the summary lists lost text first, groups a repeated finding and only counts theme files', () => {
   const noted = count([
     ['layouts/a.html', `skipped: ${skipReasons.outside}`, 'not imported'],
-    ...[1, 2, 3, 4].map(
-      (n) => [`${n}.md`, findings.fields, `via = https://a.example/${n}`] as const,
-    ),
+    ...[1, 2, 3, 4].map((n) => [`${n}.md`, findings.tags, 'chart'] as const),
     ['9.md', findings.text, '"Newts"'],
   ])
   expect(summariseNotes({ noted, incomplete: 5 })).toEqual({
@@ -34,8 +32,8 @@ test('the summary lists lost text first, groups a repeated field and only counts
       'posts with missing content or leftover template syntax: 5',
       'missing text: 1',
       '    9.md: "Newts"',
-      'missing fields: 4',
-      '    1.md: via = https://a.example/1 (4 times)',
+      'unconverted tags: 4',
+      '    1.md: chart (4 times)',
       'skipped: files outside the site content: 1',
     ],
   })
