@@ -19,7 +19,8 @@ import type { QueryResult, QuerySource } from '../themes/page-queries.ts'
 import type { Templates } from '../themes/templates.ts'
 import { listPosts } from './post-list.ts'
 import { postListQuery, toStoreQuery, type PostListQuery } from './post-query.ts'
-import { renderedFieldNames, type PostEntryJson, type PostJson } from './post-schemas.ts'
+import { renderedFieldNames } from './post-json.ts'
+import type { PostEntryJson, PostJson } from './post-schemas.ts'
 import { hasBody } from './post-selection.ts'
 import { createQueryParser } from './query-string.ts'
 
@@ -38,7 +39,10 @@ function findProblem({ status, r, pr, cursor, page, ...query }: PostListQuery): 
   // defence: template-query-public
   if (status !== undefined) return 'status needs a token. Templates see only public posts.'
   if ((r ?? pr ?? cursor) !== undefined) return 'Templates cannot use r, pr or cursor.'
-  const isUnpaged = slug ?? (type === undefined && (kind === 'page' || (tag && author)))
+  const isFiltered =
+    query.excludeTag ??
+    (query.pinned === false || [tag, author, query.pinned].filter(Boolean).length > 1)
+  const isUnpaged = slug ?? (type === undefined && (kind === 'page' || isFiltered))
   if (page !== undefined && isUnpaged)
     return 'page needs all posts, one tag, one author or one type.'
   const invalid = Object.keys(data).find((key) => /[[\]<>!]/.test(key.replace(boundSuffix, '')))
@@ -48,14 +52,17 @@ function findProblem({ status, r, pr, cursor, page, ...query }: PostListQuery): 
 /** @throws WebError that names the invalid parameter. */
 function parseQuery(text: string, times: Readonly<Record<'now' | 'today', string>>): PostListQuery {
   const parameters = new URLSearchParams(text)
-  const tag = parameters.getAll('tag[]')
-  parameters.delete('tag[]')
+  const lists = ['tag', 'excludeTag'].flatMap((name) => {
+    const tags = parameters.getAll(`${name}[]`)
+    parameters.delete(`${name}[]`)
+    return tags.length > 0 ? [[name, tags] as const] : []
+  })
   const sent = Array.from(parameters, ([name, value]): [string, string] => {
     const isBound = name === 'from' || name === 'before' || boundSuffix.test(name)
     return [name, isBound && (value === 'now' || value === 'today') ? times[value] : value]
   })
   const parsed = parseQueryString(`?${new URLSearchParams(sent).toString()}`).query
-  const query = tag.length > 0 ? { ...parsed, tag } : parsed
+  const query = { ...parsed, ...Object.fromEntries(lists) }
   const problem = findProblem(query)
   if (problem !== undefined) throw new WebError('BLOG_BAD_PARAMETER', problem)
   return query
@@ -63,7 +70,7 @@ function parseQuery(text: string, times: Readonly<Record<'now' | 'today', string
 
 /** Valid values for the parameters that do not accept any text. */
 const sampleValues = new URLSearchParams(
-  'limit=1&page=1&from=now&before=now&order=newest&kind=post&view=whole&fields=id&include=id&total=true&urls=absolute&featuredImage=inline',
+  'limit=1&page=1&from=now&before=now&order=newest&kind=post&view=whole&fields=id&include=id&total=true&pinned=true&urls=absolute&featuredImage=inline',
 )
 
 /** Validates a query at startup. `computed` names the parameters whose values are not known yet. */

@@ -4,7 +4,9 @@ import { unescapeHtml } from '../../../common/encoding/text.ts'
 import { resolvePostLink } from '../../../content/markdown/html-fragments.ts'
 
 /** `html` is the whole block, with any link and sizes. It and `caption` are sanitised HTML, and `alt` is plain text. */
-export type FeaturedImage = Readonly<Record<'url' | 'alt' | 'caption' | 'html', string>>
+export type FeaturedImage = Readonly<
+  Record<'url' | 'alt' | 'caption' | 'html', string> & Record<'width' | 'height', number | null>
+>
 
 /** A block with only one image, which may be a link, and its caption. */
 const leadingImage = new RegExp(
@@ -30,8 +32,11 @@ export function splitFeaturedImage(html: string): {
     unescapeHtml(attribute.exec(tag)?.[1] ?? ''),
   )
   if (url === '' || url.startsWith('data:')) return { image: null, remainingHtml: html }
+  const [width = null, height = null] = [/ width="(\d{1,9})"/, / height="(\d{1,9})"/].map(
+    (attribute) => Number(attribute.exec(tag)?.[1]) || null,
+  )
   return {
-    image: { url, alt, caption: caption.trim(), html: block.trim() },
+    image: { url, alt, width, height, caption: caption.trim(), html: block.trim() },
     remainingHtml: html.slice(block.length),
   }
 }

@@ -25,10 +25,12 @@ const usage = `write a query as {% query news = 'tag=news', limit: 3 %}`
 /** A tag can contain a comma, so each item of a list of tags becomes a `tag[]`. */
 function setParameter(query: URLSearchParams, name: string, value: unknown): void {
   const items = [value].flat().map((item) => [toValue(toText(item))].join())
-  const tags = name === 'tag' && Array.isArray(value) ? items.filter(Boolean) : []
-  if (tags.length === 0) return query.set(name, items.join(','))
+  const tags =
+    ['tag', 'excludeTag'].includes(name) && Array.isArray(value) ? items.filter(Boolean) : []
+  const excludesNone = name === 'excludeTag' && !items.some(Boolean)
+  if (tags.length === 0 && !excludesNone) return query.set(name, items.join(','))
   query.delete(name)
-  for (const tag of tags) query.append('tag[]', tag)
+  for (const tag of tags) query.append(`${name}[]`, tag)
 }
 
 /** Marks the block as leaked when a variable that it has set is read. */

@@ -41,3 +41,24 @@ test.each([
   expect(inline.featuredImage).toBeNull()
   expect(separate).toEqual(inline)
 })
+
+test('`urls=media` makes files absolute, but not the links to pages', async () => {
+  const { publish, list } = await openQueryBlog()
+  const body = [
+    '<figure><img src="/a.png" width="640" height="480"><figcaption><a href="/posts/bo">Bo</a></figcaption></figure>',
+    '[Chart](/media/chart.pdf) [Top](#top) [Sea](/tag/sea) ![B](/b.png)',
+    'word '.repeat(700),
+  ].join('\n\n')
+  await publish('a', { body })
+  const [post] = (await list('urls=media&featuredImage=separate')).posts
+  expect(post!.html!.match(/(?<=(?:href|src)=")[^"]*/g)).toEqual([
+    'https://blog.example/media/chart.pdf',
+    '#top',
+    '/tag/sea',
+    'https://blog.example/b.png',
+  ])
+  expect(post).toMatchObject({
+    minutes: 3,
+    featuredImage: { url, width: 640, height: 480, caption: '<a href="/posts/bo">Bo</a>' },
+  })
+})

@@ -12,13 +12,13 @@ describe('post filters', () => {
     const { publish, edit, blog } = site
     const recipe = { tags: ['Good Food'], author: 'Ana Lund', type: 'recipe' }
     await publish('soup', { ...recipe, publishedAt: '1965-01-01T00:00:00Z' })
-    await publish('cake', { ...recipe, author: 'Bo', publishedAt: day(2) })
+    await publish('cake', { ...recipe, author: 'Bo', publishedAt: day(2), pinned: true })
     const { id } = await publish('ships', { author: 'Bo and Ana Lund', publishedAt: day(3) })
     await edit(id, { slug: 'boats' })
     await publish('about', { kind: 'page', publishedAt: day(4) })
-    await publish('menu', { ...recipe, kind: 'page', publishedAt: day(5) })
+    await publish('menu', { ...recipe, kind: 'page', publishedAt: day(5), pinned: true })
     for (const kind of ['post', 'page'] as const) {
-      const fields = { ...recipe, kind, publishedAt: day(2) }
+      const fields = { ...recipe, kind, publishedAt: day(2), pinned: true }
       await publish(`draft-${kind}`, { ...fields, status: 'draft' })
       await publish(`unlisted-${kind}`, { ...fields, unlisted: true })
       await publish(`scheduled-${kind}`, { ...fields, publishedAt: day(9_000) })
@@ -44,6 +44,23 @@ describe('post filters', () => {
     ['slug=no/such', ''],
     ['tag=Good%20Food', 'cake soup'],
     ['tag=none', ''],
+    ['excludeTag=Good%20Food', 'boats'],
+    ['excludeTag=none,good-food&kind=page', 'about'],
+    ['excludeTag=none', 'boats cake soup'],
+    ['excludeTag=good-food&type=recipe', ''],
+    ['excludeTag=good-food&slug=cake', ''],
+    ['pinned=true', 'cake'],
+    ['pinned=true&page=1', 'cake'],
+    ['pinned=false', 'boats soup'],
+    ['pinned=true&author=ana-lund', ''],
+    ['pinned=true&tag=good-food', 'cake'],
+    ['pinned=false&tag=good-food', 'soup'],
+    ['pinned=true&kind=page', 'menu'],
+    ['pinned=true&type=recipe', 'menu cake'],
+    ['pinned=false&type=recipe', 'soup'],
+    ['pinned=false&type=recipe&kind=post&page=1', 'soup'],
+    ['pinned=true&status=draft', 'draft-page draft-post'],
+    ['pinned=false&status=draft', ''],
     ['author=Ana%20Lund', 'boats soup'],
     ['author=!', ''],
     ['by=bo', 'boats cake'],

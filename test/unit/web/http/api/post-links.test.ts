@@ -126,6 +126,6 @@ test.each(['PUT', 'PATCH'])('a %s of a post with its links saves nothing', async
       post.revision,
     )
   }
-  for (const name of ['authors', 'featuredImage', 'previous', 'next', 'related'])
+  for (const name of ['minutes', 'featuredImage', 'previous', 'next', 'related'])
     expect(await (await send(`{"title":"T","${name}":null}`)).text()).toContain('is read-only')
 })

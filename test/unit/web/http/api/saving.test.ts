@@ -82,7 +82,9 @@ const omit = (post: object, ...names: string[]) =>
   Object.fromEntries(Object.entries(post).filter(([name]) => !names.includes(name)))
 /** The library rejects the names that only the API returns. */
 const copy = (post: object) =>
-  via.name === 'update' ? omit(post, 'url', 'html', 'excerpt', 'cover', 'featuredImage') : post
+  via.name === 'update'
+    ? omit(post, 'url', 'html', 'excerpt', 'minutes', 'cover', 'featuredImage')
+    : post
 
 const storedBody = async (post: Base) => (await via.read(post)).body
 const storedData = async (post: Base) => (await via.read(post)).data
@@ -169,7 +171,7 @@ group('custom fields', () => {
     omit(
       post,
       ...['id', 'revision', 'url', 'updatedAt', 'html', 'excerpt', 'cover', 'featuredImage'],
-      ...['conflicts', 'authors', 'isPublic', 'isPending'],
+      ...['conflicts', 'minutes', 'authors', 'isPublic', 'isPending'],
     )
 
   row(

@@ -242,7 +242,7 @@ const apiViews: Readonly<Record<string, View>> = {
   'an autosave version': { read: ({ id }) => autosave(id, { fields: {} }) },
 }
 
-const apiOnlyNames = new Set(['url', 'html', 'excerpt', 'cover', 'featuredImage'])
+const apiOnlyNames = new Set(['url', 'html', 'excerpt', 'minutes', 'cover', 'featuredImage'])
 
 const libraryViews: Readonly<Record<string, View>> = {
   'a post': { read: async ({ id }) => (await site.store.posts.get(id))! },
