@@ -12,6 +12,9 @@ type ErrorDetails = ErrorOptions & { retryAfter?: string }
 
 const timeoutMs = 15_000
 
+/** The labels that the forms give the API's fields. */
+const labels: Partial<Record<string, string>> = { author: 'Name', body: 'Comment', email: 'Email' }
+
 /** A failed request. Its message is meant for readers. */
 export class ApiError extends Error {
   readonly status: ErrorStatus
@@ -61,7 +64,7 @@ export function toError({ error, response }: Result<unknown>): ApiError {
   if (error?.errors)
     return new ApiError(
       422,
-      error.errors.map((each) => `The ${each.field} ${each.message}.`).join(' '),
+      error.errors.map(({ field, message }) => `${labels[field] ?? field}: ${message}.`).join(' '),
     )
   if (error && [400, 413].includes(status)) return new ApiError(400, error.detail ?? error.title)
   // The reader cannot correct anything else, such as an outage or a revoked token.

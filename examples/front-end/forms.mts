@@ -7,7 +7,7 @@ import { csrf } from 'hono/csrf'
 import { html, raw } from 'hono/html'
 
 import { ApiError, toError, type Api, type Schemas } from './client.mts'
-import { date, notice, postPath, render, renderError } from './views.mts'
+import { date, notice, postPath, render, renderError, type Html } from './views.mts'
 
 export interface Env {
   Bindings: { ip: string | undefined }
@@ -48,6 +48,24 @@ const signUpForm = (email = '') =>
     ${honeypot} <button>Subscribe</button>
   </form>`
 
+/** Nests each reply in its parent. A reply whose parent is hidden or on an earlier page is only labelled. */
+function thread(comments: Schemas['Comment'][], timeZone: string) {
+  const ids = new Set(comments.map(({ id }) => id))
+  const replies = Map.groupBy(comments, ({ parent }) => (parent && ids.has(parent) ? parent : null))
+  const show = (parent: string | null): Html[] =>
+    (replies.get(parent) ?? []).map(
+      (comment) =>
+        html`<article id="comment-${comment.id}">
+          <p class="meta">
+            <b>${comment.author}</b> ${comment.parent && 'replied on'}
+            ${date(comment.createdAt, timeZone)}
+          </p>
+          ${raw(comment.html)} ${show(comment.id)}
+        </article>`,
+    )
+  return show(null)
+}
+
 export async function commentSection(
   c: Context,
   api: Api,
@@ -58,18 +76,14 @@ export async function commentSection(
   const params = { path: { id: post.id }, query: { limit: 100, ...(cursor && { cursor }) } }
   // The post and the form are still useful if the comments cannot be read.
   const { data } = await api.GET('/api/posts/{id}/comments', { params })
-  const comments = data?.comments.map(
-    (comment) =>
-      html`<article id="comment-${comment.id}">
-        <p class="meta"><b>${comment.author}</b> ${date(comment.createdAt, timeZone)}</p>
-        ${raw(comment.html)}
-      </article>`,
-  )
+  const comments = data && thread(data.comments, timeZone)
+  // The spam check may have approved the comment since it was sent.
+  const sent = held && (await api.GET('/api/comments/{id}', { params: { path: { id: held } } }))
   const form = commentForm(postPath(post), { postId: post.id, key: randomUUID() })
   const later = data?.next && `?cursor=${encodeURIComponent(data.next)}#comments`
   return html`<section id="comments">
     <h2>Comments</h2>
-    ${held && notice('Your comment is awaiting moderation.')}
+    ${sent && !sent.data && notice('Your comment is awaiting moderation.')}
     ${comments ?? notice('Comments are temporarily unavailable.')}
     ${later && html`<a href="${later}">Later comments</a>`}
     ${data?.isClosed ? notice('Comments are closed.') : form}
@@ -92,7 +106,8 @@ export function createForms(api: Api, token: string): Hono<Env> {
       body: { author, body, contact_me_by_fax: fax, visitor: describeVisitor(c) },
     })
     if (!result.data) return renderError(c, toError(result), commentForm(back, sent))
-    return c.redirect(`${back}${result.data.status === 'approved' ? '' : '?held=1'}#comments`, 303)
+    const { id, status } = result.data
+    return c.redirect(`${back}${status === 'approved' ? '' : `?held=${id}`}#comments`, 303)
   })
 
   forms.get('/subscribe', (c) => {

@@ -5,6 +5,7 @@ import { Hono, type Context } from 'hono'
 import { html } from 'hono/html'
 import { HTTPException } from 'hono/http-exception'
 
+import type { paths } from './api.js'
 import { ApiError, notFound, unavailable, unwrap, type Api, type Schemas } from './client.mts'
 import { commentSection, createForms, type Env } from './forms.mts'
 import * as view from './views.mts'
@@ -12,9 +13,12 @@ import * as view from './views.mts'
 const style = readFileSync(new URL('style.css', import.meta.url), 'utf8')
 
 const limit = 5
-const cardFields = 'title,slug,kind,publishedAt,authors,tags,tagNames,excerpt,cover'
-/** Links and images in `html` then work on another host, and the cover is not shown twice. */
-const htmlOptions = { urls: 'absolute', featuredImage: 'separate' } as const
+/** The blog lists no more, whatever `total` is. */
+const searchResultsMax = 1_000
+const cardFields =
+  'title,slug,kind,publishedAt,authors,tags,tagNames,section,pinned,excerpt,minutes,cover,featuredImage'
+/** Images then load from the blog, links stay on this site, and the cover is not shown twice. */
+const htmlOptions = { urls: 'media', featuredImage: 'separate' } as const
 
 const readPage = (c: Context) => Number(c.req.query('page') ?? 1)
 const mayLackPosts = (found: Schemas['Posts']) => Boolean(found.incomplete || found.unread?.length)
@@ -22,29 +26,41 @@ const mayLackPosts = (found: Schemas['Posts']) => Boolean(found.incomplete || fo
 export function createSite(api: Api, token: string): Hono<Env> {
   const site = new Hono<Env>()
   const readSettings = () => unwrap(api.GET('/api/settings'))
+  const readPosts = (query: paths['/api/posts']['get']['parameters']['query'] & {}) =>
+    unwrap(api.GET('/api/posts', { params: { query } }))
   const readTags = () => unwrap(api.GET('/api/tags'))
   const readAuthors = () => unwrap(api.GET('/api/authors'))
 
   async function listPosts(c: Context, filter: { tag?: string; author?: string }) {
     const page = readPage(c)
     const query = { ...filter, page, limit, total: true, fields: cardFields }
-    const [found, { timeZone }] = await Promise.all([
-      unwrap(api.GET('/api/posts', { params: { query } })),
+    const isFront = page === 1 && c.req.path === '/'
+    const [found, pinned, { timeZone }] = await Promise.all([
+      readPosts(query),
+      isFront ? readPosts({ pinned: true, limit, fields: cardFields }) : undefined,
       readSettings(),
     ])
     const isMissing = found.posts.length === 0 && !found.next && !mayLackPosts(found)
-    if (isMissing && (page > 1 || c.req.path !== '/')) throw notFound()
-    const cards = found.posts.map((post) => view.card(post, timeZone))
+    if (isMissing && !isFront) throw notFound()
+    const posts = new Map([...(pinned?.posts ?? []), ...found.posts].map((post) => [post.id, post]))
+    const cards = [...posts.values()].map((post) => view.card(post, timeZone))
     return html`${view.list(cards, mayLackPosts(found))} ${view.pager(c, found, page, limit)}`
   }
 
   site.get('/', async (c) => view.render(c, 'Latest posts', await listPosts(c, {})))
 
-  site.get('/tags/:tag', async (c) => {
+  // Links in posts use the blog's own path.
+  site.on('GET', ['/tags/:tag', '/tag/:tag'], async (c) => {
     const tag = c.req.param('tag')
-    const [posts, { tags }] = await Promise.all([listPosts(c, { tag }), readTags()])
-    const name = tags.find((each) => each.tag === tag)?.name ?? tag
-    return view.render(c, name, html`${view.searchForm(tags, '', tag)} ${posts}`)
+    const [posts, others, { tags }] = await Promise.all([
+      listPosts(c, { tag }),
+      readPosts({ excludeTag: tag, limit: 3, view: 'summary' }),
+      readTags(),
+    ])
+    const { name = tag, profile } = tags.find((each) => each.tag === tag) ?? {}
+    const content = html`${view.profile(profile)} ${view.searchForm(tags, '', tag)} ${posts}
+    ${view.titles('On other topics', others.posts)}`
+    return view.render(c, name, content)
   })
 
   site.get('/authors', async (c) => view.render(c, 'Authors', view.authors(await readAuthors())))
@@ -52,7 +68,8 @@ export function createSite(api: Api, token: string): Hono<Env> {
   site.get('/authors/:author', async (c) => {
     const author = c.req.param('author')
     const [posts, { authors }] = await Promise.all([listPosts(c, { author }), readAuthors()])
-    return view.render(c, authors.find(({ slug }) => slug === author)?.name ?? author, posts)
+    const { name = author, profile } = authors.find(({ slug }) => slug === author) ?? {}
+    return view.render(c, name, html`${view.profile(profile)} ${posts}`)
   })
 
   site.get('/search', async (c) => {
@@ -63,11 +80,13 @@ export function createSite(api: Api, token: string): Hono<Env> {
     const page = readPage(c)
     const query = { q, ...(tag && { tag }), page, limit }
     const found = await unwrap(api.GET('/api/search', { params: { query } }))
+    if (page > 1 && found.posts.length === 0 && !found.next && found.isWhole) throw notFound()
+    const total = Math.min(found.total, searchResultsMax)
     const cards = found.posts.map((post) => view.card(post, timeZone, post.snippet))
     const content = html`${form}
     ${found.meant && view.notice(`Showing results for “${found.meant}”.`)}
     ${found.isLoose && view.notice('No post matches every term.')}
-    ${view.list(cards, !found.isWhole)} ${view.pager(c, found, page, limit)}`
+    ${view.list(cards, !found.isWhole)} ${view.pager(c, { ...found, total }, page, limit)}`
     return view.render(c, 'Search', content)
   })
 
@@ -80,7 +99,8 @@ export function createSite(api: Api, token: string): Hono<Env> {
     const page = readPage(c)
     const upcoming = { type: 'event', data: { 'startDate[gte]': now }, order: 'data.startDate' }
     const query = { ...upcoming, page, limit, total: true, fields: 'title,slug,kind,data' }
-    const found = await unwrap(api.GET('/api/posts', { params: { query } }))
+    const found = await readPosts(query)
+    if (page > 1 && found.posts.length === 0 && !mayLackPosts(found)) throw notFound()
     const cards = found.posts.map((post) => view.eventCard(post, timeZone))
     const content = html`${view.list(cards, mayLackPosts(found))}
     ${view.pager(c, found, page, limit)}`
@@ -91,9 +111,11 @@ export function createSite(api: Api, token: string): Hono<Env> {
   site.on('GET', ['/posts/:slug', '/pages/:slug'], async (c) => {
     const slug = c.req.param('slug')
     const query = { slug, include: 'previous,next,related', ...htmlOptions }
-    const [found, { timeZone }] = await Promise.all([
-      unwrap(api.GET('/api/posts', { params: { query } })),
+    const [found, { timeZone }, authors] = await Promise.all([
+      readPosts(query),
       readSettings(),
+      // The post is still useful without the profiles.
+      api.GET('/api/authors'),
     ])
     const [post] = found.posts
     if (!post) throw mayLackPosts(found) ? unavailable() : notFound()
@@ -103,9 +125,10 @@ export function createSite(api: Api, token: string): Hono<Env> {
       return c.redirect(view.postPath(post), 301)
     }
     if (post.unlisted) c.header('x-robots-tag', 'noindex')
-    const content = html`${view.article(post, timeZone)} ${view.links(post)}
+    const content = html`${view.article(post, timeZone)}
+    ${view.authorProfiles(post, authors.data?.authors ?? [])} ${view.links(post)}
     ${post.kind === 'post' && (await commentSection(c, api, post, timeZone))}`
-    return view.render(c, post.title, content)
+    return view.render(c, post.title, content, view.postHead(post))
   })
 
   site.get('/preview/:id', async (c) => {

@@ -5,17 +5,20 @@ import { html, raw } from 'hono/html'
 
 import type { ApiError, Schemas } from './client.mts'
 
-type Html = ReturnType<typeof html>
+export type Html = ReturnType<typeof html>
 type Post = Schemas['PostSelection']
+type Author = Schemas['Authors']['authors'][number]
 
 const siteName = 'Harbour Club'
 
-const layout = (title: string, content: Html) =>
+const defaultHead = (title: string) => html`<title>${title} · ${siteName}</title>`
+
+const layout = (title: string, content: Html, head = defaultHead(title)) =>
   html`<!doctype html>
     <html lang="en">
       <meta charset="utf-8" />
       <meta name="viewport" content="width=device-width" />
-      <title>${title} · ${siteName}</title>
+      ${head}
       <link rel="stylesheet" href="/style.css" />
       <header>
         <a href="/">${siteName}</a>
@@ -32,7 +35,18 @@ const layout = (title: string, content: Html) =>
       </main>
     </html>`
 
-export const render = (c: Context, title: string, content: Html) => c.html(layout(title, content))
+export const render = (c: Context, title: string, content: Html, head?: Html) =>
+  c.html(layout(title, content, head))
+
+/** The tags for search engines and link previews. */
+export function postHead({ url, title, metaTitle, metaDescription, socialImage, ...post }: Post) {
+  // A path starts at the root of the blog, which is the parent of `/posts/`.
+  const image = socialImage ? new URL(socialImage.replace(/^\//, '../'), url).href : post.cover
+  return html`${metaTitle ? html`<title>${metaTitle}</title>` : defaultHead(title)}
+    <meta name="description" content="${metaDescription || post.excerpt}" />
+    <meta property="og:title" content="${metaTitle || title}" />
+    ${image && html`<meta property="og:image" content="${image}" />`}`
+}
 
 export const notice = (text: string) => html`<p class="notice">${text}</p>`
 
@@ -61,17 +75,43 @@ export function date(time: string, timeZone: string, options?: Intl.DateTimeForm
 const tagLink = (tag: string, name = tag) =>
   html`<a class="tag" href="/tags/${encodeURIComponent(tag)}">${name}</a>`
 
+const sectionLink = ({ section, tags, tagNames }: Post) =>
+  section && html`<p class="meta">${tagLink(section, tagNames[tags.indexOf(section)])}</p>`
+
+/** The profile of an author or a tag. */
+export const profile = (shown: Author['profile'], heading?: Html) =>
+  shown &&
+  html`<section class="profile">
+    ${shown.image && html`<img src="${shown.image}" alt="" width="80" height="80" />`}
+    <div>
+      ${heading} ${raw(shown.html)}
+      <p class="meta">${shown.links.map(({ name, url }) => html`<a href="${url}">${name}</a>`)}</p>
+    </div>
+  </section>`
+
+export const authorProfiles = (post: Post, all: Author[]) =>
+  post.authors
+    .flatMap(({ slug, url }) => all.filter((author) => url && author.slug === slug))
+    .map((author) => profile(author.profile, html`<b>${authorLink(author)}</b>`))
+
 const byline = (post: Post, timeZone: string) =>
   post.kind === 'post' &&
   html`<p class="meta">
     ${post.publishedAt && date(post.publishedAt, timeZone)}
     ${post.authors.map((each) => (each.url ? authorLink(each) : html`<span>${each.name}</span>`))}
-    ${post.tags.map((tag, index) => tagLink(tag, post.tagNames[index]))}
+    ${post.minutes && html`<span>${post.minutes} min read</span>`}
+    ${post.tags.map((tag, index) => tag !== post.section && tagLink(tag, post.tagNames[index]))}
   </p>`
+
+/** With its size, the browser can reserve the image's space. */
+function cover({ cover, featuredImage: image }: Post) {
+  const size = image?.width && image.height && html`width="${image.width}" height="${image.height}"`
+  return cover && html`<img src="${cover}" alt="" loading="lazy" ${size} />`
+}
 
 export const card = (post: Post, timeZone: string, snippet?: string) =>
   html`<article class="card">
-    ${post.cover && html`<img src="${post.cover}" alt="" loading="lazy" />`}
+    ${cover(post)} ${post.pinned && html`<p class="meta">Pinned</p>`} ${sectionLink(post)}
     <h2>${postLink(post)}</h2>
     ${byline(post, timeZone)}
     <p>${snippet === undefined ? post.excerpt : raw(snippet)}</p>
@@ -103,7 +143,7 @@ export function pager(
   page: number,
   limit: number,
 ) {
-  const last = Math.max(total === undefined ? page : Math.ceil(total / limit), next ? page + 1 : 1)
+  const last = next ? Math.max(Math.ceil((total ?? 0) / limit), page + 1) : page
   const numbers = [...new Set([1, page - 1, page, page + 1, last])].filter(
     (each) => each >= 1 && each <= last,
   )
@@ -117,21 +157,24 @@ export function pager(
 }
 
 export function article(post: Post, timeZone: string) {
-  const cover = raw(post.featuredImage?.html ?? '')
+  const image = raw(post.featuredImage?.html ?? '')
   const details = post.type === 'event' ? eventDetails(post, timeZone) : byline(post, timeZone)
-  return html`${details} ${cover} ${raw(post.html ?? '')}`
+  return html`${sectionLink(post)} ${details} ${image} ${raw(post.html ?? '')}`
 }
+
+export const titles = (heading: string, posts: Post[]) =>
+  posts.length > 0 &&
+  html`<h2>${heading}</h2>
+    <ul>
+      ${posts.map((post) => html`<li>${postLink(post)}</li>`)}
+    </ul>`
 
 export function links({ previous, next, related = [] }: Post) {
   const neighbours = html`<nav class="neighbours" aria-label="Adjacent posts">
     ${previous && html`<p>Previous ${postLink(previous)}</p>`}
     ${next && html`<p>Next ${postLink(next)}</p>`}
   </nav>`
-  const relatedList = html`<h2>Related posts</h2>
-    <ul>
-      ${related.map((post) => html`<li>${postLink(post)}</li>`)}
-    </ul>`
-  return html`${(previous ?? next) && neighbours} ${related.length > 0 && relatedList}`
+  return html`${(previous ?? next) && neighbours} ${titles('Related posts', related)}`
 }
 
 export const authors = (found: Schemas['Authors']) =>

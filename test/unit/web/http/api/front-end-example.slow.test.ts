@@ -119,6 +119,8 @@ test('the front end lists posts by page, tag, author, search terms and event dat
   await until('the index is built', 10_000, () => search.state().isComplete)
   expect((await visit('/search?q=boat&tag=land')).titles).toEqual(['Boat shed'])
   expect((await visit('/search?q=boat&tag=sea')).text).toContain('?q=boat&amp;tag=sea&amp;page=2')
+  expect((await visit('/search?q=boat&page=2')).text).not.toContain('page=3')
+  expect((await visit('/search?q=boat&page=3')).status).toBe(404)
   expect((await visit(`/search?q=${markup}`)).status).toBe(200)
 })
 
@@ -131,13 +133,35 @@ test('the front end shows a post with its cover and links, and follows a renamed
 
   const { text } = await visit('/posts/boat')
   expect(text.match(/(?<=(?:src|href)=")https:[^"]*/g)).toEqual(
-    ['/media/boat.png', '/posts/older', '/media/map.png'].map((path) => blogUrl + path),
+    ['/media/boat.png', '/media/map.png'].map((path) => blogUrl + path),
   )
+  expect(text).toContain('<a href="/posts/older">this</a>')
   expect(text).toMatch(/Previous <a href="\/posts\/older"[^]*Next <a href="\/posts\/newer"/)
   await change(post.id, { slug: 'båt' })
   expect(await visit('/posts/boat')).toMatchObject({ status: 301, location: '/posts/b%C3%A5t' })
   expect((await visit('/posts/b%C3%A5t')).status).toBe(200)
   expect(await visit('/pages/older')).toMatchObject({ status: 301, location: '/posts/older' })
+})
+
+test('the front end shows pinned posts, sections, profiles and search fields', async () => {
+  const { app, visit, publish } = openSite()
+  const search = { metaTitle: 'Boats for all', metaDescription: markup, socialImage: '/card.png' }
+  const tagged = { tags: ['Sea', 'Wood'], section: 'wood' }
+  await publish({ title: 'Boat', author: 'Ana', pinned: true, ...tagged, ...search })
+  await publish({ title: 'Shed', author: 'Bo' })
+  const profiles = [
+    ['author/ana', { description: 'Builds *boats*.' }],
+    ['tag/wood', { description: 'Oak and larch.' }],
+  ] as const
+  await app.blog.profiles.change(profiles, { by: 'ana' })
+
+  expect((await visit('/')).titles).toEqual(['Boat', 'Shed'])
+  expect((await visit('/authors/ana')).text).toContain('Builds <em>boats</em>.')
+  expect((await visit('/tag/wood')).text).toMatch(/Oak and larch[^]*On other topics[^]*Shed/)
+  const { text } = await visit('/posts/boat')
+  expect(text).toContain('<title>Boats for all</title>')
+  expect(text).toContain(`content="${blogUrl}/card.png"`)
+  expect(text).toMatch(/>Wood<[^]*1 min read[^]*>Sea<[^]*Builds <em>/)
 })
 
 test('the front end shows a draft only with its preview key', async () => {
@@ -166,7 +190,7 @@ test('the front end relays comments, and keeps the text of one that fails', asyn
   form.set('body', 'Fair winds')
   expect(await send()).toMatchObject({
     status: 422,
-    text: expect.stringMatching(/The author [^]*Fair winds/),
+    text: expect.stringMatching(/Name: must not be empty\.[^]*Fair winds/),
   })
 
   form.set('author', markup)
@@ -175,9 +199,15 @@ test('the front end relays comments, and keeps the text of one that fails', asyn
   const { comments } = await app.blog.comments.ofPost(post.id, { limit: 10, all: true })
   expect(comments).toHaveLength(1)
   await app.blog.comments.moderate(comments[0]!.id, 'pending', 'ana')
-  expect((await visit('/posts/boat')).text).not.toContain('Fair winds')
+  const readHeld = async () => (await visit(`/posts/boat?held=${comments[0]!.id}`)).text
+  expect(await readHeld()).not.toContain('Fair winds')
+  expect(await readHeld()).toContain('awaiting moderation')
   await app.blog.comments.moderate(comments[0]!.id, 'approved', 'ana')
-  expect((await visit('/posts/boat')).text).toContain('Fair winds')
+  expect(await readHeld()).toContain('Fair winds')
+  expect(await readHeld()).not.toContain('awaiting moderation')
+  const reply = { author: 'Bo', body: 'Thanks', parent: comments[0]!.id }
+  await app.send('POST', `/blog/api/posts/${post.id}/comments`, reply)
+  expect(await readHeld()).toMatch(/Fair winds<\/p>\s*<article[^]*Thanks/)
 
   await change(post.id, { commentsClosed: true })
   expect((await visit('/posts/boat')).text).not.toContain('<textarea')
@@ -195,7 +225,7 @@ test('the front end relays sign-ups', async () => {
   const send = (email: string) => visit('/subscribe', new URLSearchParams({ email }))
   expect(await send('ana@example.org')).toMatchObject(page(404, 'turned off'))
   await app.blog.newsletter.setEnabled(true, 'ana')
-  expect(await send(markup)).toMatchObject(page(422, 'The email is not an email address.'))
+  expect(await send(markup)).toMatchObject(page(422, 'Email: is not an email address.'))
   expect(await send('ana@example.org')).toMatchObject({
     status: 303,
     location: '/subscribe?sent=1',
