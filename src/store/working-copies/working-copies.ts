@@ -271,8 +271,8 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         (state) => state.merge(account, edit),
         () => true,
       ),
-    setTags: (postId, account, tags) =>
-      updateExisting(postId, (state) => state.setTags(account, tags)),
+    setField: (postId, account, name, change) =>
+      updateExisting(postId, (state) => state.setField(account, name, change)),
     restore: (postId, account, changes, snapshot) =>
       updateExisting(postId, (state) => state.restore(account, { ...snapshot, changes })),
     archive: (postId, account, edit) => update(postId, (state) => state.archive(account, edit)),

@@ -298,7 +298,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
       },
       async setTags(actor) {
         await actor.execute(actor.track(post.tagWrites), (blog) =>
-          blog.workingCopies.setTags(post.id, administrator, (current) => {
+          blog.workingCopies.setField(post.id, administrator, 'tags', (current) => {
             for (const word of findMarkers(current))
               if (word !== actor.word) post.replacedTags.add(word)
             return actor.word

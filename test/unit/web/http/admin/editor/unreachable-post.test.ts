@@ -125,7 +125,9 @@ test('discarding the changes to an unreachable post fails instead of emptying it
 test('retagging or restoring an unreachable post starts no empty working copy', async () => {
   const { b, id } = await setUp('editor')
   const unsettled = { code: 'BLOG_UNSETTLED' }
-  await expect(b.workingCopies.setTags(id, 'ana', () => 'sea')).rejects.toMatchObject(unsettled)
+  await expect(b.workingCopies.setField(id, 'ana', 'tags', () => 'sea')).rejects.toMatchObject(
+    unsettled,
+  )
   await expect(b.workingCopies.restore(id, 'ana', { tags: 'sea' })).rejects.toMatchObject(unsettled)
   expect(await b.workingCopies.read(id, 'UTC')).toBeUndefined()
 })
