@@ -1,6 +1,7 @@
 /** Finds posts by their byline, so that they can be handed over together, or by their owner. */
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
+import { joinByline } from '../../../../buckets/names.ts'
 import { isOwner } from '../../../../buckets/posts/handovers.ts'
 import { isReservedName } from '../../../common/blog/reserved-names.ts'
 import { hasRole } from '../../../common/blog/roles.ts'
@@ -24,8 +25,10 @@ export async function* findByByline(
   byline: string,
   unread: string[],
 ): AsyncGenerator<AdminPostEntry> {
-  for await (const post of listPosts(blog, { by: byline, matchesAnyByline: true }, unread))
-    if (post.author.toLowerCase() === byline.toLowerCase()) yield post
+  // `Parks & Gardens` is stored in quotes if it is one author.
+  for (const by of new Set([byline, joinByline([byline]) ?? byline]))
+    for await (const post of listPosts(blog, { by, matchesAnyByline: true }, unread))
+      if (post.author.toLowerCase() === by.toLowerCase()) yield post
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The dashboard's lists of recent drafts, posts in review, comments and subscribers. Each loads or fails on its own. */
 
 import type { Child } from 'hono/jsx'
+import { unquoteByline } from '../../../../buckets/names.ts'
 import type { JSX } from 'hono/jsx/jsx-runtime'
 
 import { hasRole } from '../../../common/blog/roles.ts'
@@ -44,7 +45,7 @@ function PostRow({ context, post }: { context: AdminContext; post: AdminPostEntr
       <small>
         {post.author === '' ? null : (
           <>
-            <bdi>{post.author}</bdi>
+            <bdi>{unquoteByline(post.author)}</bdi>
             {' · '}
           </>
         )}

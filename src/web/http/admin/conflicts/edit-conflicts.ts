@@ -3,6 +3,7 @@
  * the same thing, so both get one shape.
  */
 
+import { unquoteByline } from '../../../../../buckets/names.ts'
 import { hasRole } from '../../../../common/blog/roles.ts'
 import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
@@ -103,7 +104,7 @@ async function renderPassage(
   if (field === 'status') return { source: statuses[text] ?? text, isValue: true }
   if (field === 'publishedAt')
     return { source: text && locale.dates.exactDate(text), isValue: true }
-  if (field !== 'body') return { source: text }
+  if (field !== 'body') return { source: field === 'author' ? unquoteByline(text) : text }
   const body = trimBlankLines(text)
   if (body.length > passageCharsMax) return { source: body }
   // Cached by content, because typing in one passage sends all of them again.

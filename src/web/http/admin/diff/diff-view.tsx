@@ -20,7 +20,7 @@ import {
 } from '../../../../../buckets/posts/fields/post-fields.ts'
 import type { PostFieldName, PostFields } from '../../../../../buckets/posts/schema.ts'
 import { formatRelation } from '../../../../../buckets/posts/fields/relations.ts'
-import { tagDisplayNames } from '../../../../../buckets/names.ts'
+import { tagDisplayNames, unquoteByline } from '../../../../../buckets/names.ts'
 import type { ConflictField } from '../../../../../buckets/posts/changed-fields.ts'
 import { customFieldName, getFieldName } from '../../../../../buckets/posts/field-parts.ts'
 import type { ContentType, ContentTypeField } from '../../../../../buckets/sites/content-types.ts'
@@ -123,6 +123,7 @@ const listFields: readonly (readonly [
 
 function fieldText(fields: PostFields, name: PostFieldName): string {
   if (name === 'status') return useAdminMessages().diff.status[fields.status]
+  if (name === 'author') return unquoteByline(fields.author)
   if (name === 'kind') return useAdminMessages().editor[fields.kind]
   if (name === 'commentsClosed') {
     return useAdminMessages().settingsPage[fields.commentsClosed === true ? 'closed' : 'open']

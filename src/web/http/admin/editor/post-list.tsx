@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { hasRole } from '../../../../common/blog/roles.ts'
-import { tagName } from '../../../../../buckets/names.ts'
+import { tagName, unquoteByline } from '../../../../../buckets/names.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import { systemActors } from '../../../../common/blog/reserved-names.ts'
@@ -285,7 +285,7 @@ function Entry(props: EntryProps): Child {
         ))}
       </p>
       <p class="credits">
-        <bdi>{post.author}</bdi> <EmailStatus post={post} statuses={props.emails} />
+        <bdi>{unquoteByline(post.author)}</bdi> <EmailStatus post={post} statuses={props.emails} />
       </p>
       {post.status === 'deleted' ? null : (
         <a

@@ -5,6 +5,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { unquoteByline } from '../../../../../buckets/names.ts'
 import { isOwner } from '../../../../../buckets/posts/handovers.ts'
 import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { UnseenRetractionError } from '../../../../common/errors.ts'
@@ -103,7 +104,7 @@ async function render(
         {isComplete ? null : <p class="hint">{explainUnsettled(context, messages.incomplete)}</p>}
         <form method="get" action={bulkHandoverPath} class="narrow">
           <Hidden to={to} />
-          <Field name="byline" label={messages.byline} value={byline ?? ''} isRequired />
+          <Field name="byline" label={messages.byline} value={unquoteByline(byline ?? '')} isRequired />
           <p>
             <Button label={messages.find} />
           </p>

@@ -1,5 +1,6 @@
 /** `/admin/posts/ID/handover`: an editor chooses who may edit the post besides its creator. */
 
+import { unquoteByline } from '../../../../../buckets/names.ts'
 import { fill } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
 import { requireFound } from '../../request/problem.ts'
@@ -36,7 +37,7 @@ export async function show(context: AdminContext, error?: string): Promise<Respo
         {byline === '' ? null : (
           <p>
             <a href={withQuery(bulkHandoverPath, { byline, to: handover?.to })}>
-              {fill(messages.allWithByline, { byline })}
+              {fill(messages.allWithByline, { byline: unquoteByline(byline) })}
             </a>
           </p>
         )}
