@@ -9,7 +9,7 @@ import {
   openBrowser,
   measureOverflow,
 } from './chromium.ts'
-import { startBlogFixture } from './blog-fixture.ts'
+import { password, startBlogFixture } from './blog-fixture.ts'
 
 test.skipIf(!hasBrowser)(
   'the admin UI is in German for a German browser and does not overflow horizontally',
@@ -19,11 +19,16 @@ test.skipIf(!hasBrowser)(
     onTestFinished(() => browser.close().then(fixture.stop))
     const post = await fixture.post({ title: 'Brot', body: 'Mehl.', status: 'published' })
     await fixture.change(post, { title: 'Brot backen' }, 'ben')
-    const page = await fixture.openTab(browser, 'ann', { locale: 'de-DE' })
+    await fixture.blog.authors.add({ name: 'dora', role: 'admin', password }, 'tests')
+    const page = await fixture.openTab(browser, 'dora', { locale: 'de-DE' })
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     const path = `/admin/posts/${post.id}`
-    for (const pagePath of ['/admin', '/admin/posts', path, `${path}/history`, '/admin/account']) {
+    const others = ['/admin/account', '/admin/authors/profile?author=ann', '/admin/redirects']
+    await fixture.blog.redirects.set([{ from: `/${'alt'.repeat(30)}`, to: '/', status: 301 }], {
+      by: 'dora',
+    })
+    for (const pagePath of ['/admin', '/admin/posts', path, `${path}/history`, ...others]) {
       await page.setViewportSize({ width: 1280, height: 900 })
       await page.goto(fixture.url + pagePath)
       const name = `de-${pagePath.replace(/\W+/g, '-')}`

@@ -18,8 +18,11 @@ export type SettingName = Exclude<keyof SiteSettings, 'kinds'>
 const verbatim = (text: string): string => text
 const parseOptionalInteger = (text: string): number | null =>
   text.trim() === '' ? null : parseInteger(text)
-const parseLinks = (text: string): SiteSettings['stuff'] =>
+export const parseLinks = (text: string): SiteSettings['stuff'] =>
   trimmedParts(text, /\r\n?|\n/).map(parseLink)
+
+export const formatLinks = (links: SiteSettings['stuff']): string =>
+  links.map((link) => `${link.name} ${link.url}`).join('\n')
 
 export const parseOrigins = (text: string): readonly string[] => trimmedParts(text, /[\s,]/)
 
@@ -53,9 +56,7 @@ export function isSettingName(text: string): text is SettingName {
 }
 
 export function formatSetting(settings: SiteSettings, name: SettingName): string {
-  if (name === 'stuff' || name === 'menu') {
-    return settings[name].map((link) => `${link.name} ${link.url}`).join('\n')
-  }
+  if (name === 'stuff' || name === 'menu') return formatLinks(settings[name])
   if (name === 'commentOrigins') return settings[name].join('\n')
   if (name === 'look') {
     return Object.keys(settings.look).length === 0 ? '' : JSON.stringify(settings.look, null, 2)

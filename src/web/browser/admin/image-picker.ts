@@ -5,7 +5,7 @@ import { describeUploadError, imageTypes, isUploaded, upload } from './upload.ts
 /** Adds a button to each image URL field, which uploads an image and fills in its URL. */
 export function addImagePickers(): void {
   for (const field of document.querySelectorAll<HTMLInputElement>(
-    '#logo,#icon,#card,#aboutPicture',
+    '#logo,#icon,#card,#aboutPicture,#profile #image',
   )) {
     const input = createElement('input', { type: 'file', accept: imageTypes, hidden: true })
     const button = createElement('button', {

@@ -1,9 +1,9 @@
 /** The dashboard's lists of recent drafts, posts in review, comments and subscribers. Each loads or fails on its own. */
 
 import type { Child } from 'hono/jsx'
-import { unquoteByline } from '../../../../buckets/names.ts'
 import type { JSX } from 'hono/jsx/jsx-runtime'
 
+import { unquoteByline } from '../../../../buckets/names.ts'
 import { hasRole } from '../../../common/blog/roles.ts'
 import type { AdminPostEntry, QueuedComment, Subscriber } from '../../../store/blog/blog.ts'
 import { commenterName } from '../comments/comment-list.tsx'

@@ -45,7 +45,7 @@ const usageSchema = defineResponse('FileUsage', 'Where a file is used.', {
       status: z.enum(['draft', 'published', 'deleted']),
     }),
   ),
-  inSettings: z.boolean().describe('Whether a setting, such as the logo, uses it.'),
+  inSettings: z.boolean().describe('Whether a setting, such as the logo, or a profile uses it.'),
   isReliable: z.boolean().describe('False if some posts may have been unavailable.'),
   next: nextSchema,
 })

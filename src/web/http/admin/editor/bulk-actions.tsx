@@ -78,6 +78,8 @@ interface Outcome {
   ])[]
   /** Whether the rename, or its undo, has posts left to process. */
   readonly isMore?: boolean
+  /** Where the rename of an author continues. */
+  readonly cursor?: string | undefined
   /** Whether the rename's target was already in the list of tags. */
   readonly isMerge?: boolean
   /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
@@ -86,7 +88,7 @@ interface Outcome {
 
 const purpose = 'many posts 1'
 
-const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
+export const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
 
 interface Planned {
@@ -321,7 +323,11 @@ function toOutcome({ changed, failed, cursor }: RetagResult): Outcome {
   return { changed, failed, undo: [], isMore: cursor !== undefined }
 }
 
-async function rename(context: AdminFormContext, from: string, name: string): Promise<Outcome> {
+export async function renameFromForm(
+  context: AdminFormContext,
+  from: string,
+  name: string,
+): Promise<ReturnType<typeof sealRename>> {
   const { clock } = context.web
   await requireRole(context.web, context.c, 'editor')
   const to = tagKey(name)
@@ -341,8 +347,8 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
   }
   const request = { tag: from, by: context.signedIn.name, onAutosave }
   const outcome = toOutcome(await renameTag(context.web, request, name))
-  if (outcome.changed === 0) return outcome
-  return { ...outcome, isMerge, renamed: { from, to, sinceMs, untilMs: clock.nowMs(), autosaved } }
+  const undo = { isMerge, renamed: { from, to, sinceMs, untilMs: clock.nowMs(), autosaved } }
+  return sealRename(context, { ...outcome, action: 'renamed', ...(outcome.changed > 0 && undo) })
 }
 
 async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outcome> {
@@ -353,12 +359,10 @@ async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outc
 }
 
 /** @returns `done`: the signed outcome for `BulkActionNotice`. */
-export async function renameFromForm(
-  context: AdminFormContext,
-  from: string,
-  name: string,
-): Promise<{ readonly done: string; readonly isComplete: boolean }> {
-  const outcome: Outcome = { ...(await rename(context, from, name)), action: 'renamed' }
+export function sealRename(
+  context: AdminContext,
+  outcome: Outcome,
+): { readonly done: string; readonly isComplete: boolean } {
   const isComplete = outcome.isMore === false && outcome.failed === 0
   return { done: seal(purpose, outcome, context.web.config.secret), isComplete }
 }
@@ -453,7 +457,7 @@ export function BulkActionNotice({
         {failed === 0 ? null : formatPlural(locale, messages.failed, failed)}{' '}
         {isMore
           ? renamed?.cursor === undefined
-            ? messages.renameIncomplete
+            ? (outcome.action ? messages : locale.admin.authors).renameIncomplete
             : messages.undoIncomplete
           : null}
       </p>

@@ -104,7 +104,12 @@ async function render(
         {isComplete ? null : <p class="hint">{explainUnsettled(context, messages.incomplete)}</p>}
         <form method="get" action={bulkHandoverPath} class="narrow">
           <Hidden to={to} />
-          <Field name="byline" label={messages.byline} value={unquoteByline(byline ?? '')} isRequired />
+          <Field
+            name="byline"
+            label={messages.byline}
+            value={unquoteByline(byline ?? '')}
+            isRequired
+          />
           <p>
             <Button label={messages.find} />
           </p>

@@ -29,7 +29,9 @@ beforeEach(async () => {
 test('the tags page lists counts and links, with names as text', async () => {
   await createPost(blog, { title: 'Three', tags: ['<i>&c#'] })
   const html = await read('/admin/tags')
-  expect(plainText(html)).toContain('<i>&c# 1 post Rename Bread 1 post Rename Rye 2 posts')
+  expect(plainText(html)).toContain(
+    '<i>&c# 1 post Edit Rename Bread 1 post Edit Rename Rye 2 posts',
+  )
   expect(html).toContain('href="/admin/posts?tag=%3Ci%3E%26c%23"')
 })
 
@@ -39,7 +41,7 @@ test('the tags page paginates and searches thousands of tags', async () => {
     names.map((name) => ({ tag: name, name, count: 1 })),
   )
   const list = async (query: string) =>
-    (await read(`/admin/tags?${query}`)).match(/(?<=<bdi>)t\d+/g)
+    (await read(`/admin/tags?${query}`)).match(/t\d+(?=<\/a><\/bdi>)/g)
   expect(await list('page=2')).toEqual(names.slice(100, 200))
   expect(await list('page=99')).toEqual(names.slice(3_000))
   expect(await list('find=T2999&page=x')).toEqual(['t2999'])

@@ -166,6 +166,25 @@ describe.each(cases)('the XSS payload %s in the admin interface', (_, n) => {
       await expectSafeHtml(app.get(`/admin/tags?${query}`, { cookie }), query)
   })
 
+  test('is inert in authors, profiles and redirects', async () => {
+    const profile = { description: text, image: text, links: text, account: text }
+    for (const [path, fields] of [
+      ['authors', { author: text, rename: text.repeat(200) }],
+      ['authors/profile', { author: 'a', description: text }],
+      ['authors/profile', { author: text, ...profile }],
+      ['tags/profile', { tag: text, ...profile }],
+      ['redirects', { from: `/${encoded}`, to: `/to/${text}` }],
+      ['redirects', { from: text, to: text, wasTo: text, seen: text }],
+      ['redirects', { rules: `${text} /new` }],
+    ] as const) {
+      const response = await app.form(`/admin/${path}`, fields, { ...sameOrigin, cookie })
+      const next = response.headers.get('location')
+      await expectSafeHtml(next === null ? response : app.get(next, { cookie }), path)
+    }
+    for (const path of ['authors?find=', 'authors?author=', 'redirects?find=', 'redirects?from=/'])
+      await expectSafeHtml(app.get(`/admin/${path}${encoded}`, { cookie }), path)
+  })
+
   test('is inert in accounts, sessions and settings', async () => {
     await setHostileSettings(app.blog, n)
     for (const path of ['/admin', '/admin/account', '/admin/settings', '/', '/posts/here'])
