@@ -67,7 +67,7 @@ export function openImportLog(
     for (const entry of entries) if (entry.version === open) await end(entry, atMs)
   }
   return {
-    async begin(name, sinceMs, id = freshId(clock, random)) {
+    async begin(name, sinceMs, id = freshId(clock, random), timeZone) {
       const entries = await newest()
       const [last] = entries
       // Importing the same file resumes the interrupted entry.
@@ -76,7 +76,7 @@ export function openImportLog(
       const oldest = entries[listedImportsMax - 1]
       if (oldest !== undefined) await removeSteps(0, oldest.clock)
       const sort = sortKey(sinceMs, id)
-      const data = { count: 0, name, release: packageVersion }
+      const data = { count: 0, name, release: packageVersion, ...(timeZone && { timeZone }) }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }
       await writer.put(importLogKey, entry, 'fresh')
       return () => end(entry, clock.nowMs())
@@ -159,6 +159,7 @@ function toLoggedImport({ id, sort, clock, version, data }: LogEntry, nowMs: num
     sinceMs: sortTime(sort),
     untilMs,
     ...(data?.release && { release: data.release }),
+    ...(data?.timeZone && { timeZone: data.timeZone }),
   }
 }
 

@@ -8,6 +8,8 @@ import { runId } from './post-identity.ts'
 
 export interface LogEntry {
   readonly sinceMs: number
+  /** Set it before the first write. */
+  timeZone?: string
   readonly begin: () => Promise<unknown>
   readonly note: RecordImportSteps
   /** If the store fails, the next import closes the entry. */
@@ -23,8 +25,8 @@ export function createLogEntry(
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs))))
-  return {
+    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs), entry.timeZone)))
+  const entry: LogEntry = {
     sinceMs,
     begin,
     async note(steps) {
@@ -34,4 +36,5 @@ export function createLogEntry(
     },
     end: async () => begun?.then((end) => retryWhileBusy(clock, end)).catch(ignoreStoreError),
   }
+  return entry
 }

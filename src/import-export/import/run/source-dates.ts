@@ -18,16 +18,18 @@ export function describeShiftedDay(
   return { kind: shiftedDayKind, text }
 }
 
-/** Adds the times that an earlier import may have stored for a past date without a zone. */
+/**
+ * Adds the times that an earlier import may have stored for a past date without a zone.
+ * @param zones - those that earlier imports may have used.
+ */
 export function withEarlierReadings(
   post: SourcePost,
-  sourceZone: string | undefined,
+  zones: readonly string[],
   nowMs: number,
 ): SourcePost {
   const { localTime, hasNoZone, publishedAt } = post
   if (localTime === undefined || hasNoZone !== true || Date.parse(publishedAt ?? '') > nowMs)
     return post
-  const zones = sourceZone === undefined ? ['UTC'] : ['UTC', sourceZone]
   return {
     ...post,
     earlierReadings: zones.flatMap((zone) => localTimeToUtc(zone, localTime) ?? []),

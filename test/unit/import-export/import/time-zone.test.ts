@@ -86,6 +86,14 @@ describe('dates without a zone', () => {
       expect((await blog.settings()).timeZone).toBe('UTC')
     })
 
+    test('stay in a repeated import after a change of zone', async () => {
+      await setUp('America/Winnipeg')
+      await importInto(blog, join(root, name))
+      await blog.changeSettings({ timeZone: 'Europe/Berlin' }, 'ann')
+      expect(await importInto(blog, join(root, name))).toContain('updated 0, unchanged 1')
+      expect(await dateOfTea()).toBe('2020-03-01T06:00:00.000Z')
+    })
+
     test('that were read in UTC stay in a repeated import, which reports the day', async () => {
       await importInto(blog, join(root, name))
       await blog.changeSettings({ timeZone: 'America/Chicago' }, 'ann')
