@@ -229,6 +229,22 @@ test('undo deletes Disqus comments unless they were moderated or replied to, and
 })
 
 describe('undoing the restore of a Ringpost export', () => {
+  test('names drafts by their autosaved text, and keeps only those that were typed in since', async () => {
+    const { blog: old } = await newBlog()
+    const ids: string[] = []
+    for (const changes of [{ title: 'Untouched' }, { body: 'Only a beginning' }]) {
+      const { post } = await old.posts.create({ author: 'ann' }, { by: 'ann', isEmpty: true })
+      await old.workingCopies.merge(post.id, 'ann', { changes, basedOn: [post.revision] })
+      ids.push(post.id)
+    }
+    await runTestExport(old, join(root, 'drafts'))
+    await runTestRestore(blog, join(root, 'drafts'))
+    await blog.workingCopies.setTags(ids[1]!, 'ann', () => 'sea')
+    const outcomes = { Untouched: 'deleted', 'Only a beginning': 'changed' }
+    expect([await undo(true), await undo()]).toEqual([outcomes, outcomes])
+    expect((await blog.posts.read(ids[0]!))?.status).toBe('deleted')
+  })
+
   /** Clones the blog and edits the clone. `older` is an export from before the edits, and `newer` from after. */
   async function createEditedClone() {
     const { blog: copy } = await newBlog()
