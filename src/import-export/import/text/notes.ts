@@ -111,5 +111,5 @@ export function noteDraft(description: string, notes: Note[], doubt?: string): '
   return 'draft'
 }
 
-/** The kind of note for what `--encoding utf-8` replaces. */
+/** The kind of note for the invalid bytes that `--encoding` replaces. */
 export const replacedBytes = 'damaged bytes replaced'

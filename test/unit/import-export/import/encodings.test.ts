@@ -88,7 +88,10 @@ describe.each(Object.entries(formats))('%s', (name, write) => {
     ['windows-1252 with --encoding', legacy, 'windows-1252'],
     ...(/xml|sql/.test(name) ? declaring : []),
   ])('is imported from %s', async (_label, content, encoding) => {
-    expect(await importFile(name, content, encoding)).toBe('')
+    const isListed = encoding !== undefined && content === legacy && /xml|json/.test(name)
+    expect(await importFile(name, content, encoding)).toMatch(
+      isListed ? /line \d: .*Caf.* read as Windows-1252$/ : /^$/,
+    )
     expect(await body()).toBe(text)
   })
 
