@@ -1,5 +1,6 @@
 /** Collects the local links of imported posts, and resolves them once all posts are known. */
 
+import { followRedirects, redirectId, type Redirect } from '../../../../buckets/sites/redirects.ts'
 import { authorKeys } from '../../../../buckets/names.ts'
 import { resolveLegacyPath } from '../../../../buckets/sites/listing-paths.ts'
 import { isBlogPath } from '../../../common/blog/base-path.ts'
@@ -58,6 +59,7 @@ function toCheckedPath(
 export class LinkCheck {
   readonly #imported = new Set<string>()
   readonly #drafts = new Set<string>()
+  readonly #rules = new Map<string, Redirect>()
   /** What to report if a path is not served. */
   readonly #pending = new Map<string, [origin: string, note: Note][]>()
   /** The tags and authors that have a page: `tags/tea`. */
@@ -78,6 +80,10 @@ export class LinkCheck {
   /** @param alias - the path of an old feed that redirects. */
   addFeed(alias: string): void {
     this.#imported.add(toKey({ alias }))
+  }
+
+  addRedirects(rules: readonly Redirect[]): void {
+    for (const rule of rules) this.#rules.set(redirectId(rule.from), rule)
   }
 
   /** @param post - includes the notes from its conversion, which may have reported a link already. */
@@ -136,9 +142,10 @@ export class LinkCheck {
       if (path === unreachable) return " is outside this blog's path"
       const inner =
         (this.#blog && withoutBasePath(path.slice(1), this.#blog.basePath)) ?? path.slice(1)
-      const [, listing] =
-        /^\/((?:tags|authors)\/[^/?]+)/.exec(resolveLegacyPath(inner.replace(/\/$/, '')) ?? '') ??
-        []
+      const known = resolveLegacyPath(inner.replace(/\/$/, '')) ?? inner
+      if ([inner, known].some((each) => followRedirects((id) => this.#rules.get(id), each)?.length))
+        return undefined
+      const [, listing] = /^\/((?:tags|authors)\/[^/?]+)/.exec(known) ?? []
       if (listing !== undefined)
         return tags === undefined || this.#listings.has(decodeUri(listing))
           ? undefined

@@ -2,21 +2,17 @@
  * Decides which post each URL of the old site redirects to.
  *
  * Invariant: an old URL is stored with at most one post of the import, and with none if published posts have equal claims
- * to it. A published post that does not get its URL is reported, and so is a redirect rule that is not applied.
+ * to it. A published post that does not get its URL is reported.
  */
 
+import type { Redirect } from '../../../../buckets/sites/redirects.ts'
 import { limits } from '../../../common/limits.ts'
 import { decodeUri, unique } from '../../../common/encoding/text.ts'
 import type { RedirectRule } from '../sites/redirect-rules.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
+import { planRedirects } from '../source/plan-redirects.ts'
 import type { Note } from '../text/notes.ts'
-import {
-  stripOrigin,
-  toAlias,
-  withBasePath,
-  withoutBasePath,
-  type OldSiteUrl,
-} from '../text/old-site.ts'
+import { toAlias, withBasePath, withoutBasePath, type OldSiteUrl } from '../text/old-site.ts'
 import { postPath } from '../text/slugs.ts'
 
 export interface PostWithUrls extends Pick<SourcePost, 'kind' | 'slug' | 'status' | 'aliases'> {
@@ -39,9 +35,10 @@ interface Claim {
 /** The blog serves these paths without looking for a redirect. */
 const builtInPath =
   /^(?:|archive(?:\/\d{4}(?:\/\d\d)?)?|search|subscribe|tags|(?:tags|authors)\/[^/]+|(?:admin|api)(?:\/.*)?)$/i
-const redirectHopsMax = 10
 
 export class OldUrls {
+  /** The rules that did not become aliases. */
+  readonly redirects: readonly Redirect[]
   readonly #owners = new Map<string, PostWithUrls>()
   readonly #aliases = new Map<string, string[]>()
   /** Paths that are stored with no post, each with two posts that have equal claims to it. */
@@ -62,14 +59,15 @@ export class OldUrls {
     const published = posts.filter(({ status }) => status === 'published')
     this.#bySlug = new Map(published.map((post) => [post.slug, post]))
     this.#addPosts(published)
-    this.#addRules(rules)
+    const drafts = posts.filter(({ status }) => status !== 'published')
+    this.redirects = this.#addRules(rules, drafts)
     this.#reportAmbiguous()
     if (site.basePath !== '') {
       const text =
         'if this blog has another path, redirect the old home page and listings in your reverse proxy'
       listener.noted(`/${site.basePath}/`, { kind: lostUrls.unknown, text })
     }
-    this.#addPosts(posts.filter(({ status }) => status !== 'published'))
+    this.#addPosts(drafts)
   }
 
   /** @param path - the post's file. */
@@ -186,35 +184,19 @@ export class OldUrls {
     return undefined
   }
 
-  #addRules(rules: readonly RedirectRule[]): void {
-    // Hosts apply the first rule that matches.
-    const targets = new Map(
-      rules
-        .filter(({ problem }) => problem === undefined)
-        .map(({ from, to }) => [toAlias(from), to] as const)
-        .reverse(),
-    )
-    const follow = (url: string | undefined, hops: number): PostWithUrls | undefined => {
-      const local = url === undefined ? undefined : stripOrigin(url, this.#site)
-      if (local === undefined || hops > redirectHopsMax) return undefined
-      return this.#findOwner(toAlias(local)) ?? follow(targets.get(toAlias(local)), hops + 1)
+  /** A draft has claimed no URL yet, because a rule takes precedence over it. */
+  #addRules(rules: readonly RedirectRule[], drafts: readonly PostWithUrls[]): readonly Redirect[] {
+    const site = this.#site
+    const hidden = new Map<string, PostWithUrls>()
+    for (const post of drafts) {
+      const urls = [post.oldUrl || post.slug, postPath(post.kind, post.slug), ...post.otherUrls]
+      for (const alias of [...urls.map(toAlias), ...post.aliases])
+        hidden.set(withBasePath(alias, site.basePath), post)
     }
-    const apply = ({ from, to }: RedirectRule): string | undefined => {
-      if (stripOrigin(from, this.#site) === undefined) return 'it applies to another host'
-      const post = follow(to, 0)
-      return post === undefined
-        ? 'its target is not a published post or page'
-        : this.#claim(toAlias(from), post)?.text
-    }
-    for (const rule of rules) {
-      const problem = rule.problem ?? apply(rule)
-      if (problem === undefined) continue
-      const text =
-        rule.from === ''
-          ? problem
-          : `${rule.from.slice(0, 200)} → ${rule.to.slice(0, 200)}: ${problem}`
-      this.#listener.noted(rule.origin, { kind: lostUrls.rules, text })
-    }
+    const findPost = (alias: string): PostWithUrls | undefined =>
+      this.#findOwner(alias) ?? hidden.get(alias) ?? hidden.get(`${alias}.html`)
+    const addAlias = (alias: string, post: PostWithUrls) => this.#claim(alias, post)?.text
+    return planRedirects(rules, { site, findPost, addAlias }, this.#listener)
   }
 }
 

@@ -1,24 +1,73 @@
 /** Reads the redirect rules that a site gives to its host, such as Netlify's `_redirects`. */
 
+import type { Redirect } from '../../../../buckets/sites/redirects.ts'
 import { getList, getString, getTable } from '../front-matter/accessors.ts'
 import { isTable, parseMetadata } from '../front-matter/parse-metadata.ts'
 import { scriptNames, type SiteFolder } from './site.ts'
 
-export interface RedirectRule {
+/** Has the old site's URLs, with a prefix written as in the table: `/old/*`. */
+export interface RedirectRule extends Redirect {
   /** The file that contains the rule. */
   readonly origin: string
-  readonly from: string
-  readonly to: string
-  /** Why the rule cannot become a permanent redirect from one path. */
+  /** The rule as it was written, for the report. */
+  readonly text: string
+  /** Why the table cannot express it. */
   readonly problem: string | undefined
+  /** Apache's `Redirect` also moves the paths below `from`. */
+  readonly includesChildren?: boolean
 }
 
-type ParsedRule = readonly [
+type WrittenRule = readonly [
   from: string,
   to: string,
   status?: string | undefined,
   isComplex?: boolean,
 ]
+
+/** The rest of a path, in Netlify's, Vercel's and Firebase's patterns, and in regular expressions. */
+const restPattern = /(?:\/\*\*?|\{,\/\*\*\}|\/\(\.[*+]\)|\/:(\w+)(?:[*+]|\(\.[*+]\)))\/?$/
+
+export function parseRule(
+  origin: string,
+  [source, destination, status = '301', isComplex = false]: WrittenRule,
+): RedirectRule {
+  const [rest, name = 'splat'] = restPattern.exec(source) ?? []
+  const path = source.replace(restPattern, '')
+  const captured = new RegExp(String.raw`/(?::${name}[*+]?|\$1)/?$`)
+  const to = rest === undefined ? destination : destination.replace(captured, '/*')
+  const isPattern = /[*?{(]|\/:/.test(path) || (rest !== undefined && /:[a-z]|\$\d/i.test(to))
+  const isPermanent = /^30[18]!?$|permanent$/i.test(status)
+  const isRedirect = to !== '' && (isPermanent || /^30[237]!?$|temp$|^seeother$/i.test(status))
+  const problem = isComplex || isPattern ? 'patterns and conditions are not supported' : undefined
+  return {
+    origin,
+    text: `${source.slice(0, 200)} → ${destination.slice(0, 200)}`,
+    from: rest === undefined ? path : `${path}/*`,
+    to,
+    status: isPermanent ? 301 : 302,
+    problem: problem ?? (isRedirect ? undefined : 'it is a rewrite or an error page'),
+  }
+}
+
+/** Accepts a regular expression for one path or a prefix: `^/old/?$`, `^/old/(.*)`. */
+export function parseRegexRule(origin: string, [regex, to, status]: WrittenRule): RedirectRule {
+  const plain = regex
+    .replace(/\\([/.-])/g, '$1')
+    .replace(/^\^|(?:\/\?)?\$?$/g, '')
+    .replace(/\/\.[*+]$/, '/(.*)')
+  const isComplex = /[\\^$*+[\]|)}]/.test(plain.replace(/\/\(\.[*+]\)\/?$/, ''))
+  const text = parseRule(origin, [regex, to]).text
+  return { ...parseRule(origin, [plain, to, status, isComplex]), text }
+}
+
+export const unreadableRules = (origin: string): RedirectRule => ({
+  ...parseRule(origin, ['', '']),
+  text: '',
+  problem: 'the rules in this file cannot be read',
+})
+
+/** Returns undefined if the file has rules that it cannot read. */
+type Parser = (text: string, origin: string) => readonly RedirectRule[] | undefined
 
 const splitLines = (text: string): readonly string[][] =>
   text
@@ -27,53 +76,51 @@ const splitLines = (text: string): readonly string[][] =>
     .filter((line) => line !== '')
     .map((line) => line.split(/\s+/))
 
-const parseRedirects = (text: string): readonly ParsedRule[] =>
-  splitLines(text).map(([from = '', to = '', status, condition]) => [
-    from,
-    to,
-    status,
-    condition !== undefined || !to.includes('/'),
-  ])
+const parseRedirects: Parser = (text, origin) =>
+  splitLines(text).map(([from = '', to = '', status, condition]) =>
+    parseRule(origin, [from, to, status, condition !== undefined || !to.includes('/')]),
+  )
 
-function parseHtaccess(text: string): readonly ParsedRule[] {
-  return splitLines(text.replaceAll('"', '')).flatMap(
-    ([directive = '', ...values]): ParsedRule[] => {
-      if (!/^(?:Redirect|RewriteRule)/i.test(directive)) return []
-      const status = /^(?:\d+|permanent|temp|seeother|gone)$/i.test(values[0] ?? '')
-        ? values.shift()
-        : directive
-      return [[values[0] ?? '', values[1] ?? '', status, /Match|Rule/i.test(directive)]]
-    },
+const parseHtaccess: Parser = (text, origin) =>
+  splitLines(text.replaceAll('"', '')).flatMap(([directive = '', ...values]) => {
+    if (!/^(?:Redirect|RewriteRule)/i.test(directive)) return []
+    const hasStatus = /^(?:\d+|permanent|temp|seeother|gone)$/i.test(values[0] ?? '')
+    const status = hasStatus ? values.shift() : directive.replace(/^Redirect(?:Match)?$/i, '302')
+    const [from = '', to = ''] = values
+    // Without anchors, an expression matches within other paths.
+    if (/Match/i.test(directive) && /^\^.*(?:\$|\*\)?)$/.test(from))
+      return parseRegexRule(origin, [from, to, status])
+    const isComplex = /Match|Rule/i.test(directive)
+    return { ...parseRule(origin, [from, to, status, isComplex]), includesChildren: true }
+  })
+
+const parseHostConfig: Parser = (text, origin) => {
+  const read = parseMetadata(text, origin.endsWith('.toml') ? 'TOML' : 'JSON')
+  if (read.kind !== 'metadata') return text.includes('redirects') ? undefined : []
+  const config = getTable(read.metadata, 'hosting') ?? read.metadata
+  return ['redirects', 'rewrites'].flatMap((list) =>
+    getList(config, list)
+      .filter(isTable)
+      .map((rule) => {
+        const pick = (...names: string[]): string | undefined =>
+          names.map((name) => getString(rule, name)).find(Boolean)
+        const status = pick('permanent') === 'false' ? '307' : pick('status', 'statuscode', 'type')
+        return parseRule(origin, [
+          pick('from', 'source', 'regex') ?? '',
+          pick('to', 'destination') ?? '',
+          list === 'rewrites' ? '200' : status,
+          ['conditions', 'query', 'has', 'missing', 'regex'].some((name) => rule.has(name)),
+        ])
+      }),
   )
 }
 
-function parseHostConfig(
-  text: string,
-  language: 'TOML' | 'JSON',
-): readonly ParsedRule[] | undefined {
-  const read = parseMetadata(text, language)
-  if (read.kind !== 'metadata') return text.includes('redirects') ? undefined : []
-  return getList(getTable(read.metadata, 'hosting') ?? read.metadata, 'redirects')
-    .filter(isTable)
-    .map((rule) => {
-      const pick = (...names: string[]): string | undefined =>
-        names.map((name) => getString(rule, name)).find(Boolean)
-      return [
-        pick('from', 'source', 'regex') ?? '',
-        pick('to', 'destination') ?? '',
-        pick('permanent') === 'false' ? '307' : pick('status', 'statuscode', 'type'),
-        ['conditions', 'query', 'has', 'missing', 'regex'].some((name) => rule.has(name)),
-      ]
-    })
-}
-
-/** A parser returns undefined if the file has rules that it cannot read. */
-const parsers: Readonly<Record<string, (text: string) => readonly ParsedRule[] | undefined>> = {
+const parsers: Readonly<Record<string, Parser>> = {
   _redirects: parseRedirects,
   '.htaccess': parseHtaccess,
-  'netlify.toml': (text) => parseHostConfig(text, 'TOML'),
-  'vercel.json': (text) => parseHostConfig(text, 'JSON'),
-  'firebase.json': (text) => parseHostConfig(text, 'JSON'),
+  'netlify.toml': parseHostConfig,
+  'vercel.json': parseHostConfig,
+  'firebase.json': parseHostConfig,
   'layouts/index.redirects': () => undefined,
   ...Object.fromEntries(
     [
@@ -101,17 +148,9 @@ export async function readRedirectRules(
     for (const origin of new Set(roots.map((root) => root + name))) {
       const text = await folder.readData(origin)
       // Jekyll processes a file that has front matter.
-      const parsed = text === undefined ? [] : parse(text.replace(/^---[^]*?\n---/, ''))
-      if (parsed === undefined)
-        rules.push({ origin, from: '', to: '', problem: 'the rules in this file cannot be read' })
-      for (const rule of parsed ?? [])
-        rules.push({ origin, from: rule[0], to: rule[1], problem: findProblem(rule) })
+      const parsed = text === undefined ? [] : parse(text.replace(/^---[^]*?\n---/, ''), origin)
+      for (const rule of parsed ?? [unreadableRules(origin)]) rules.push(rule)
     }
   }
   return rules
-}
-
-function findProblem([from, , status = '301', isComplex = false]: ParsedRule): string | undefined {
-  if (isComplex || /[*?{(]|\/:/.test(from)) return 'patterns and conditions are not supported'
-  return /^30[18]!?$|permanent$/i.test(status) ? undefined : 'it is not a permanent redirect'
 }

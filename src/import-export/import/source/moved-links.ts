@@ -143,7 +143,7 @@ function isOnFormerHost(target: string, { origin = '' }: OldSiteUrl): boolean {
 }
 
 /** @param path - without the base path. */
-function findListing(path: string, { tags }: MovedUrls): string | undefined {
+export function findListing(path: string, { tags }: Pick<MovedUrls, 'tags'>): string | undefined {
   if (/^(?:feed\.(?:atom|rss|json)|sitemap\.xml)$/.test(path)) return `/${path}`
   const listing = resolveLegacyPath(path, tags)
   // An About page that was not imported is not this blog's.

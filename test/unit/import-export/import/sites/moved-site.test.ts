@@ -308,16 +308,75 @@ describe('old URLs', () => {
   })
 
   test.each([
-    ['_redirects', '/diary /posts/log 302'],
-    ['_redirects', '/diary/* /posts/:splat'],
-    ['_redirects', '/diary https://shop.example/posts/log'],
+    ['_redirects', '/diary /posts/log 302', '/diary', '302 /posts/log'],
+    ['_redirects', '/diary /now\n/now /posts/log#end 307', '/now', '302 /posts/log#end'],
+    ['_redirects', '/diary/* /posts/:splat', '/diary/log', '301 /posts/log'],
+    ['_redirects', '/diary/* /posts/log/', '/diary/any', '301 /posts/log'],
+    ['_redirects', '/diary /categories/', '/diary', '301 /tags'],
+    ['_redirects', '/a https://shop.example/posts/log', '/a', '301 https://shop.example/posts/log'],
+    ['.htaccess', 'Redirect /diary /posts/log/', '/diary', '302 /posts/log'],
+    ['.htaccess', 'Redirect 301 /a https://shop.example/b', '/a/c', '301 https://shop.example/b/c'],
+    ['.htaccess', 'RedirectMatch ^/diary/(.*)$ /posts/$1', '/diary/log', '302 /posts/log'],
+    [
+      'vercel.json',
+      '{"redirects": [{"source": "/a/:rest*", "destination": "/posts/:rest*", "permanent": false}]}',
+      '/a/log',
+      '302 /posts/log',
+    ],
+    [
+      'firebase.json',
+      '{"hosting": {"redirects": [{"source": "/a/**", "destination": "/", "type": 301}]}}',
+      '/a/b',
+      '301 /',
+    ],
+  ])('stores the rule of %s: %s', async (path, rules, from, answer) => {
+    expect(await importSite({ ...hugo, [path]: rules })).not.toContain('redirect rules')
+    const { status, headers } = await app.get(from)
+    expect(`${status} ${headers.get('location')}`).toBe(answer)
+  })
+
+  test('rules of a site under a path work with and without it, and one from outside is reported', async () => {
+    const report = await importSite({
+      ...hugo,
+      'hugo.toml': 'baseURL = "https://hive.example/blog/"',
+      _redirects: '/blog/shop /shop\n/jobs https://jobs.example\n/diary /blog/posts/log/',
+    })
+    const shop = { to: 'https://hive.example/shop', status: 301 }
+    expect(await app.blog.redirects.list()).toEqual([
+      { from: '/blog/shop', ...shop },
+      { from: '/shop', ...shop },
+    ])
+    expect(report).toContain("/jobs → https://jobs.example: it is outside the old blog's path")
+    expect(await follow('/diary')).toBe('First')
+  })
+
+  test('a link that a rule redirects is not reported as broken', async () => {
+    const report = await importSite({
+      ...hugo,
+      'content/posts/b.md': dated('B', '', 'See [the shop](/shop/).'),
+      _redirects: '/shop https://shop.example',
+    })
+    expect(report).not.toContain('broken links')
+  })
+
+  test.each([
+    ['_redirects', '/diary /posts/log 200'],
+    ['_redirects', '/diary /posts/plan/'],
+    ['_redirects', '/diary /older 302\n/older /posts/plan/'],
+    ['_redirects', '/* https://shop.example/:splat'],
+    ['_redirects', 'https://other.example/diary /posts/log'],
+    ['_redirects', '/diary/* /posts/:splat.html'],
+    ['_redirects', '/posts/log https://shop.example'],
+    ['vercel.json', '{"rewrites": [{"source": "/diary", "destination": "/posts/log"}]}'],
     ['_redirects', '/diary /diary'],
     ['nginx.conf', 'rewrite ^/diary /posts/log permanent;'],
   ])('reports %s with the unsupported rule %s', async (path, rules) => {
-    expect(await importSite({ ...hugo, [path]: rules })).toContain(
+    const draft = { 'content/posts/plan.md': dated('Plan', 'draft: true') }
+    expect(await importSite({ ...hugo, ...draft, [path]: rules })).toContain(
       `redirect rules that were not imported: ${path}`,
     )
     expect(await follow('/diary')).toBe('404 /diary')
+    expect(await app.blog.redirects.list()).toEqual([])
   })
 })
 
