@@ -44,14 +44,25 @@ export interface SubscriberStep {
   readonly hash: string
 }
 
-export type ImportStep = PostStep | CommentStep | SettingsStep | SubscriberStep
+/** Cells of the profile or redirect table, as hashes of their writes. */
+export interface TableStep {
+  readonly kind: 'table'
+  readonly added: readonly string[]
+  /** The cells that the same entries had before. */
+  readonly earlier: readonly string[]
+}
+
+export type ImportStep = PostStep | CommentStep | SettingsStep | SubscriberStep | TableStep
 
 export interface ImportLogValue {
   readonly schema: 1
-  readonly steps: readonly ImportStep[]
+  readonly steps: readonly Exclude<ImportStep, TableStep>[]
+  /** Separate, because schema 1 allows no further kind in `steps`. */
+  readonly tables?: readonly TableStep[]
 }
 
 const heads = z.array(hashSchema)
+const cells = z.array(z.string())
 const decision = z.looseObject({ status: z.enum(statuses), clock: clockSchema })
 
 const schema: z.ZodType<ImportLogValue> = z.looseObject({
@@ -69,6 +80,9 @@ const schema: z.ZodType<ImportLogValue> = z.looseObject({
       z.looseObject({ kind: z.literal('subscriber'), hash: hashSchema }),
     ]),
   ),
+  tables: z
+    .array(z.looseObject({ kind: z.literal('table'), added: cells, earlier: cells }))
+    .exactOptional(),
 })
 
 export const importSteps: Bucket<ImportLogValue> = {
@@ -87,5 +101,5 @@ export const importFilesKey = 'import/files'
 /** Whether the step creates an object, and so depends on a "not found" read. */
 export function isCreation(step: ImportStep): boolean {
   if (step.kind === 'post') return step.before.length === 0
-  return step.kind === 'subscriber' || step.before === null
+  return step.kind === 'subscriber' || (step.kind === 'comment' && step.before === null)
 }

@@ -27,5 +27,12 @@ export function mergeAsEarliest(
     (base, earlier, ...rest) =>
       (earlier === saved.fields.body ? mergeTextShowingLater : mergeText)(base, earlier, ...rest),
   )
-  return merged?.isPending === false ? { ...merged, clock: post.view.clock } : post.view
+  if (merged?.isPending !== false) return post.view
+  // The save may state the post's modification date, in order to keep it.
+  const { revisedAt } = saved.fields
+  return {
+    ...merged,
+    fields: { ...merged.fields, ...(revisedAt && { revisedAt }) },
+    clock: post.view.clock,
+  }
 }

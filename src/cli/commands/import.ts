@@ -225,7 +225,7 @@ function printReport(
   isVerbose: boolean,
   allNotes: CountedNotes | undefined,
 ): void {
-  const { datesFromPath, datesFromFile, files } = report
+  const { datesFromPath, datesFromFile, files, profiles, rules } = report
   const { commentsCreated, commentsUnchanged, commentsRefused } = report
   for (const line of formatNotes(report, isVerbose, allNotes?.kinds())) terminal.printStderr(line)
   if (datesFromPath + datesFromFile > 0) {
@@ -234,6 +234,8 @@ function printReport(
     )
   }
   if (files > 0) terminal.printStderr(`images and other files: ${files}`)
+  if (profiles + rules > 0)
+    terminal.printStderr(`added: profiles ${profiles}, redirect rules ${rules}`)
   if (commentsCreated + commentsUnchanged + commentsRefused > 0) {
     terminal.printStderr(
       `comments: created ${commentsCreated}, unchanged ${commentsUnchanged}, failed ${commentsRefused}`,

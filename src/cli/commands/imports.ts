@@ -48,7 +48,7 @@ export async function undo(
   const progress = showProgress(terminal, clock, 'posts')
   const staying: { id: string; title: string }[] = []
   let hasStarted = false
-  const { comments, settings, subscribers } = await undoImport(logged, {
+  const { comments, ...others } = await undoImport(logged, {
     blog,
     clock,
     isDryRun: !isConfirmed,
@@ -65,6 +65,7 @@ export async function undo(
     },
   }).finally(progress.end)
   const { deleted, restored, changed, commented } = counts
+  const { settings, subscribers, profiles, rules } = others
   const kept = changed + commented
   if (comments.deleted + comments.restored + comments.kept > 0) {
     terminal.printStderr(
@@ -73,6 +74,8 @@ export async function undo(
   }
   if (settings > 0) terminal.printStderr(`settings restored: ${settings}`)
   if (subscribers > 0) terminal.printStderr(`subscribers removed: ${subscribers}`)
+  if (profiles + rules > 0)
+    terminal.printStderr(`removed: profiles ${profiles}, redirect rules ${rules}`)
   terminal.printStderr(
     'images are not removed; deleted posts keep their comments and can be restored',
   )
@@ -81,7 +84,7 @@ export async function undo(
     terminal.printStderr('nothing was written: add --yes to undo the import')
   terminal.print(`deleted ${deleted}, restored ${restored}, kept ${kept}`)
   terminal.send?.({
-    undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },
+    undone: { deleted, restored, kept, staying, comments: comments.deleted, ...others },
   } satisfies ImportUpdate)
   await failOnDataLoss(blog, 'some imported content may have been missed')
 }

@@ -53,11 +53,8 @@ import type {
 import type { Difference } from '../blog/actions/differences.ts'
 import type { PostView } from '../blog/post-view.ts'
 import { commentSteps, withImported } from '../comments/import-comments.ts'
-import type { CommentDeriver } from '../comments/comment-deriver.ts'
-import type { CommentSource } from '../comments/comment-source.ts'
 import type { SpamCounter } from '../comments/spam-counter.ts'
 import type { StoredMedia } from '../media/media.ts'
-import type { StoreCore } from '../objects/core.ts'
 import { startEpoch } from '../objects/epoch.ts'
 import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { idOfKey } from '../objects/keys.ts'
@@ -66,7 +63,7 @@ import type { PostDeriver } from '../posts/deriver.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
-import { mergeSettings, type StoredSite } from '../site/sites.ts'
+import { mergeSettings } from '../site/sites.ts'
 import { closedAccountRestorer, type StoredAccounts } from './closed-accounts.ts'
 import {
   invalidRecord,
@@ -75,7 +72,12 @@ import {
   withKnownAddresses,
 } from './export-records.ts'
 import { ExportScan } from './export-scan.ts'
-import { isByErasedPerson, isErasedAccount, mergeImportedSubscriber } from './erased-people.ts'
+import {
+  hasErasedPerson,
+  isByErasedPerson,
+  isErasedAccount,
+  mergeImportedSubscriber,
+} from './erased-people.ts'
 import { withStoredLogs } from './exported-copies.ts'
 import {
   diffComment,
@@ -85,18 +87,15 @@ import {
   diffWorkingCopy,
 } from './find-differences.ts'
 import { canAdoptTimeZone, hasNoPublishedPost, planSettings } from './imported-settings.ts'
-import { undoImportSteps } from './undo-steps.ts'
+import { undoImportSteps, type UndoOptions } from './undo-steps.ts'
 
-export interface BackupOptions extends StoreCore {
+export interface BackupOptions extends UndoOptions {
   readonly accounts: StoredAccounts
   readonly history: History
   readonly source: PostSource
   readonly writer: PostWriter
   readonly deriver: PostDeriver
-  readonly commentSource: CommentSource
-  readonly commentDeriver: CommentDeriver
   readonly media: StoredMedia
-  readonly settings: StoredSite
   readonly counter: SpamCounter
   readonly erasures: Pick<Erasures, 'erase'>
   readonly storeFiles: StoreFiles | undefined
@@ -132,6 +131,12 @@ export function openBackups(options: BackupOptions): Backups {
     diffRecord: async (record) => (await selectRestorer(record)).diff?.(options, record) ?? [],
 
     diffFile: (hash) => diffFile(options, undefined, hash),
+
+    isErasedFile: async (hash) =>
+      (await options.fileErasedAtMs(hash)) !== undefined &&
+      (await objects.read(mediaBucket, hash, 'edit'))?.value === undefined,
+
+    hasErasedPerson: (identities) => hasErasedPerson(options, identities),
 
     hasNoPublishedPost: () => hasNoPublishedPost(options),
 

@@ -1,6 +1,6 @@
 /** Prevents an older export from restoring the data of erased people, or a subscription that was cancelled. */
 
-import { authors, readRole } from '../../../buckets/authors/bucket.ts'
+import { accountName, authors, readRole } from '../../../buckets/authors/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
@@ -21,6 +21,15 @@ export async function readErasures(
 ): Promise<readonly string[]> {
   const found = await objects.read(subscribers, subscriberObjectKey(hashEmail(identity)), 'merge')
   return found?.value?.erasures ?? []
+}
+
+export async function hasErasedPerson(
+  core: StoreCore,
+  identities: readonly string[],
+): Promise<boolean> {
+  for (const identity of new Set(identities.flatMap((each) => [each, accountName(each)])))
+    if ((await readErasures(core, identity)).length > 0) return true
+  return false
 }
 
 export async function isErasedAccount(core: StoreCore, name: string): Promise<boolean> {

@@ -1,5 +1,5 @@
 /**
- * Undoes an import's comments, settings and subscribers, preserving later changes. Idempotent. Posts are reverted by
+ * Undoes an import's comments, settings, profiles, rules and subscribers, preserving later changes. Idempotent. Posts are reverted by
  * ordinary saves (`src/import-export/import/run/undo-import.ts`).
  */
 
@@ -20,19 +20,23 @@ import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
+import type { Profiles } from '../site/profiles.ts'
+import type { Redirects } from '../site/redirects.ts'
 import type { StoredSite } from '../site/sites.ts'
 
-interface Options extends StoreCore {
+export interface UndoOptions extends StoreCore {
   readonly commentSource: CommentSource
   readonly commentDeriver: CommentDeriver
   readonly settings: StoredSite
+  readonly profiles: Profiles
+  readonly redirects: Redirects
 }
 
 /** High enough to batch the thread writes. */
 const commentConcurrency = 256
 
 export async function undoImportSteps(
-  options: Options,
+  options: UndoOptions,
   steps: readonly ImportStep[],
   isDryRun: boolean,
 ): Promise<ImportUndoCounts> {
@@ -48,7 +52,10 @@ export async function undoImportSteps(
     if (step.kind === 'settings') settings += await options.settings.undo(step, isDryRun)
   }
   const hashes = new Set(steps.flatMap((step) => (step.kind === 'subscriber' ? [step.hash] : [])))
+  const tables = steps.filter((step) => step.kind === 'table')
   return {
+    profiles: await options.profiles.undo(tables, isDryRun),
+    rules: await options.redirects.undo(tables, isDryRun),
     comments: { deleted: count('deleted'), restored: count('restored'), kept: count('kept') },
     settings,
     subscribers: hashes.size === 0 ? 0 : await removeSubscribers(options, hashes, isDryRun),
@@ -56,7 +63,7 @@ export async function undoImportSteps(
 }
 
 async function undoComment(
-  { commentSource, commentDeriver }: Options,
+  { commentSource, commentDeriver }: UndoOptions,
   { key, before, after }: CommentStep,
   isDryRun: boolean,
 ): Promise<keyof ImportUndoCounts['comments'] | undefined> {

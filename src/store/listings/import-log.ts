@@ -89,7 +89,10 @@ export function openImportLog(
       const found = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
         objects.read(importSteps, key, 'edit'),
       )
-      return found.flatMap((object) => object?.value?.steps ?? [])
+      return found.flatMap((object) => [
+        ...(object?.value?.steps ?? []),
+        ...(object?.value?.tables ?? []),
+      ])
     },
 
     list: async () => mergeOverlapping(await newest(), clock.nowMs()),
@@ -139,9 +142,16 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImpor
     waiting = []
     const canTrustAbsence = await cluster.verifySettled()
     const reliable = all.filter((step) => canTrustAbsence || !isCreation(step))
-    for (const steps of toBatches(reliable, stepsPerObject)) {
+    for (const batch of toBatches(reliable, stepsPerObject)) {
+      const steps = batch.filter((step) => step.kind !== 'table')
+      const tables = batch.filter((step) => step.kind === 'table')
       const key = `${importStepsPrefix}/${sortKey(clock.nowMs(), freshId(clock, random))}`
-      await objects.putUnion(importSteps, key, { schema: 1, steps }, undefined)
+      await objects.putUnion(
+        importSteps,
+        key,
+        { schema: 1, steps, ...(tables.length > 0 && { tables }) },
+        undefined,
+      )
     }
   }
   return async (steps) => {

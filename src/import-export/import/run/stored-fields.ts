@@ -34,6 +34,36 @@ export function isSame(a: PostFields, b: PostFields): boolean {
   return names.every((name) => isSameJson(a[name], b[name])) && !a.isDoubtful === !b.isDoubtful
 }
 
+const metadata = {
+  aliases: [],
+  author: '',
+  canonicalUrl: '',
+  section: '',
+  metaTitle: '',
+  metaDescription: '',
+  socialImage: '',
+}
+
+/**
+ * Whether feed readers should not see the post as updated: only its metadata changes, or its source is no newer, so
+ * that only the conversion has changed.
+ */
+export function isUnrevised(
+  { revisedAt }: SourcePost,
+  next: PostFields,
+  last: PostFields,
+): boolean {
+  const isOld = revisedAt !== undefined && revisedAt <= (last.revisedAt ?? '')
+  const ignored = isOld ? { ...metadata, body: '', summary: '', tags: [], tagNames: [] } : metadata
+  return isSame({ ...next, ...ignored }, { ...last, ...ignored })
+}
+
+/** Approximates a merge: each field that an import changes replaces the current one. */
+export function applyChanges(last: PostFields, next: PostFields, current: PostFields): PostFields {
+  const changed = postFieldNames.filter((name) => !isSameJson(last[name], next[name]))
+  return { ...current, ...Object.fromEntries(changed.map((name) => [name, next[name]])) }
+}
+
 /** The modification date defaults to the publication date. */
 function resolveRevisedAt({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
   if (status !== 'published' || publishedAt === null) return revisedAt

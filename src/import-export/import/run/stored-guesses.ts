@@ -22,6 +22,9 @@ export function keepGuesses(
   const { earlierReadings = [] } = existing.status === 'deleted' ? {} : post
   const keepsDate =
     post.dateSource === 'mtime' || earlierReadings.includes(existing.publishedAt ?? '')
+  const { socialImage = '' } = existing
+  const isStored = (url = ''): boolean => parseMediaId(url) !== undefined
+  const keepsImage = !!post.socialImage && isStored(socialImage) && !isStored(wanted.socialImage)
   return {
     ...wanted,
     body: reuseStoredMedia(existing.body, wanted.body),
@@ -30,6 +33,7 @@ export function keepGuesses(
     ...(findDoubt(post) && existing.status === 'published'
       ? { status: 'published', isDoubtful: false }
       : {}),
+    ...(keepsImage ? { socialImage } : {}),
     ...(keepsSlug ? { slug: existing.slug } : {}),
   }
 }

@@ -57,6 +57,8 @@ export function UndoResult({ last }: { last: ImportState }): Child {
     [messages.commentsDeleted, comments],
     [messages.settingsRestored, settings],
     [messages.subscribersRemoved, subscribers],
+    [messages.profilesRemoved, last.undone.profiles],
+    [messages.redirectsRemoved, last.undone.rules],
   ] as const
   const parts = [
     formatPlural(locale, messages.deleted, deleted),

@@ -239,7 +239,7 @@ describe('undoing the restore of a Ringpost export', () => {
     }
     await runTestExport(old, join(root, 'drafts'))
     await runTestRestore(blog, join(root, 'drafts'))
-    await blog.workingCopies.setTags(ids[1]!, 'ann', () => 'sea')
+    await blog.workingCopies.setField(ids[1]!, 'ann', 'tags', () => 'sea')
     const outcomes = { Untouched: 'deleted', 'Only a beginning': 'changed' }
     expect([await undo(true), await undo()]).toEqual([outcomes, outcomes])
     expect((await blog.posts.read(ids[0]!))?.status).toBe('deleted')
@@ -285,7 +285,7 @@ describe('undoing the restore of a Ringpost export', () => {
     for (let round = 0; round < 2; round++) {
       expect(await undo()).toEqual({ shared: 'restored', fresh: 'deleted' })
       const comments = { deleted: 1, restored: 1, kept: 0 }
-      expect(rest).toEqual({ comments, settings: 2, subscribers: 1 })
+      expect(rest).toEqual({ comments, settings: 2, subscribers: 1, profiles: 0, rules: 0 })
       await runTestRestore(blog, older)
       expect([await state(), await blog.importLog.list()]).toEqual([before, []])
       await runTestRestore(blog, newer)
