@@ -25,6 +25,7 @@ export function addImagePickers(): void {
       }
       button.textContent = messages.imagePicker.replace
       field.value = response.body?.url ?? ''
+      document.querySelector('.profile-image')?.remove()
       field.dispatchEvent(new Event('input', { bubbles: true }))
     }
     field.after(button, input)

@@ -49,7 +49,7 @@ export function PagedList<T>(props: {
       {found.length === 0 ? (
         <p class="empty">{noneFound}</p>
       ) : (
-        <ul class="sessions paged-list">
+        <ul class="sessions">
           {found.slice((page - 1) * rowsPerPage, page * rowsPerPage).map(renderRow)}
         </ul>
       )}

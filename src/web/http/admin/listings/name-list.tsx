@@ -148,18 +148,17 @@ export async function submit(kind: ListingKind, context: AdminFormContext): Prom
   if (form.has('undo')) return redirect({ done: await undoRenameFromForm(context) })
   const key = readKey(kind, context)
   if (key === '') return redirect()
-  let name = field('rename')
   try {
-    name = kind.checkName(name)
+    const name = kind.checkName(field('rename'))
+    if (kind.toKey(name) !== key && field('merge') !== name) {
+      const rows = await kind.list(context)
+      const to = findName(rows, kind.toKey(name))
+      if (to !== undefined) return await confirmMerge(kind, context, findName(rows, key) ?? key, to)
+    }
+    const { done, isComplete } = await kind.rename(context, key, name)
+    return redirect(isComplete ? { done } : { done, [kind.name]: key, name })
   } catch (invalid) {
-    const error = toFieldErrors(invalid, locale).get('rename')
-    return showRenameForm(kind, context, { name, begun: field('begun'), error })
+    const error = [...toFieldErrors(invalid, locale).values()].join(' ')
+    return showRenameForm(kind, context, { name: field('rename'), begun: field('begun'), error })
   }
-  if (kind.toKey(name) !== key && field('merge') !== name) {
-    const rows = await kind.list(context)
-    const to = findName(rows, kind.toKey(name))
-    if (to !== undefined) return confirmMerge(kind, context, findName(rows, key) ?? key, to)
-  }
-  const { done, isComplete } = await kind.rename(context, key, name)
-  return redirect(isComplete ? { done } : { done, [kind.name]: key, name })
 }

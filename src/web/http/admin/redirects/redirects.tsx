@@ -167,7 +167,7 @@ async function saveRules({ web, form, signedIn, locale }: AdminFormContext): Pro
   const write = { by: signedIn.name, seen: readDisplayedVersion(form) }
   await web.blog.redirects.set([...lines.keys()], write, (rule, error) => {
     const reasons = [...toFieldErrors(error, locale)].map(
-      ([name, why]) => `${messages[name === 'to' ? 'to' : 'from'].label}: ${why}`,
+      ([name, why]) => `${name === 'to' ? rule.to : rule.from}: ${why}`,
     )
     reject(lines.get(rule), reasons.join(' '), error)
   })
