@@ -13,10 +13,16 @@ import { parseTime } from '../../../common/validation/input-issues.ts'
 import type { PostQuery, StoreChange } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { sortTags } from '../pages/entry.tsx'
-import { toTemplatePost, type PostContent, type Site } from '../pages/template-values.ts'
+import {
+  toTemplateByline,
+  toTemplatePost,
+  type PostContent,
+  type Site,
+} from '../pages/template-values.ts'
 import { isStoreOutage, WebError } from '../request/problem.ts'
 import type { QueryResult, QuerySource } from '../themes/page-queries.ts'
 import type { Templates } from '../themes/templates.ts'
+import { checkNameQuery, runNameQuery } from './name-queries.ts'
 import { listPosts } from './post-list.ts'
 import { postListQuery, toStoreQuery, type PostListQuery } from './post-query.ts'
 import { renderedFieldNames } from './post-json.ts'
@@ -76,6 +82,11 @@ const sampleValues = new URLSearchParams(
 /** Validates a query at startup. `computed` names the parameters whose values are not known yet. */
 export function checkTemplateQuery(text: string, computed: readonly string[]): void {
   const query = new URLSearchParams(text)
+  if (computed.includes('list')) return
+  if (query.has('list')) {
+    for (const name of computed) query.set(name, name === 'order' ? 'name' : '1')
+    return checkNameQuery(query.toString())
+  }
   for (const name of computed) query.set(name, sampleValues.get(name) ?? 'text')
   parseQuery(query.toString(), { now: '2000-01-01T00:00:00Z', today: '2000-01-01' })
 }
@@ -114,7 +125,11 @@ function prepareSelection(
   selected: Partial<PostJson> = {},
 ): object {
   const { previous, next, related, commentCount } = selected
-  const prepareLink = (link: PostEntryJson) => ({ ...link, ...sortTags(site.layout.locale, link) })
+  const prepareLink = (link: PostEntryJson) => ({
+    ...link,
+    ...sortTags(site.layout.locale, link),
+    ...toTemplateByline(site, link),
+  })
   const post = {
     ...selected,
     ...(previous && { previous: prepareLink(previous) }),
@@ -196,6 +211,8 @@ export class TemplateQueries implements QuerySource {
   async #run(text: string): Promise<QueryResult & { readonly size: number }> {
     const web = this.#getWeb()
     const layout = await web.layoutCache.load()
+    const site = { web, layout, templates: web.templates as Templates }
+    if (new URLSearchParams(text).has('list')) return runNameQuery(site, text)
     const { timeZone } = layout.settings
     const nowMs = web.clock.nowMs()
     const now = new Date(nowMs).toISOString()
@@ -221,7 +238,6 @@ export class TemplateQueries implements QuerySource {
         rendered: isRendered && hasBody(post) ? await web.rendered.render(post) : undefined,
       })),
     )
-    const site = { web, layout, templates: web.templates as Templates }
     const prepared = contents.map((each, at) => prepareSelection(site, query, each, posts[at]))
     // Prepared values also depend on fields that are not selected, such as the language.
     const versions = contents.map(

@@ -8,7 +8,7 @@ import { monthPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { formatPlural, useLocale } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
-import { EntryList } from './entry.tsx'
+import { differInAuthor, EntryList } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
 import { listingPage } from './listings.tsx'
@@ -139,6 +139,7 @@ async function renderYear(
     ),
   )
   const sections = yearMonths.map((each, index) => ({ ...each, listing: listings[index] }))
+  const hasBylines = differInAuthor(listings.flatMap(({ entries }) => entries))
   const years = byYear(months).map(([name]) => name)
   const [newerYear, olderYear] = neighbours(years, year)
   return htmlPage(
@@ -168,7 +169,7 @@ async function renderYear(
             <a href={monthPath(month)}>{upperFirst(dates.monthOfYear(month.slice(5)))}</a>
             <span class="meta"> {formatPlural(locale, messages.list.posts, count)}</span>
           </h2>
-          <EntryList entries={listing?.entries ?? []} show="day" />
+          <EntryList entries={listing?.entries ?? []} show="day" hasBylines={hasBylines} />
           {listing?.next == null ? null : (
             <p class="more">
               <a href={monthPath(month)}>

@@ -19,6 +19,7 @@ import { excerpt } from '../../../content/markdown/html-fragments.ts'
 import { resizedImagePath } from '../rendering/image-srcset.ts'
 import type { RenderedPost } from '../rendering/rendered-posts.ts'
 import { readPost } from './covers.ts'
+import { differInAuthor, ListByline } from './entry.tsx'
 
 /** Shows the post's series and part number above the body. */
 export function SeriesLine({ series }: Pick<PostRelations, 'series'>): Child {
@@ -106,6 +107,7 @@ function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
   const locale = useLocale()
   const messages = locale.messages.relations
   const dates = useDates()
+  const hasBylines = differInAuthor(mentions)
   const more = mentionsTotal - mentions.length
   return (
     <nav class="related" aria-labelledby="mentions-title">
@@ -121,6 +123,7 @@ function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
               <div dir="auto">
                 <a href={postPath(entry)}>{entry.title}</a>
                 {description === '' ? null : <span class="hint"> {description}</span>}
+                {hasBylines ? <ListByline post={entry} /> : null}
               </div>
             </li>
           )
@@ -181,6 +184,7 @@ export async function readCards(
 
 export function RelatedCards({ cards }: { cards: readonly Card[] }): Child {
   if (cards.length === 0) return null
+  const hasBylines = differInAuthor(cards.map(({ entry }) => entry))
   const locale = useLocale()
   return (
     <nav class="related" aria-labelledby="related-title">
@@ -192,7 +196,8 @@ export function RelatedCards({ cards }: { cards: readonly Card[] }): Child {
               <img src={thumbnail} alt="" width="480" height="320" loading="lazy" />
             )}
             <div dir="auto">
-              <a href={postPath(entry)}>{entry.title}</a>{' '}
+              <a href={postPath(entry)}>{entry.title}</a>
+              {hasBylines ? <ListByline post={entry} /> : null}{' '}
               {summary === '' ? null : (
                 <p class="meta">
                   {excerpt(localiseDescription(locale, { description: summary }), 100)}

@@ -321,7 +321,7 @@ describe('a crosspost', () => {
       costs.push(ofPages)
     }
     expect(costs[1]).toEqual(costs[0])
-    // Each crosspost adds one read.
-    expect(Math.max(...costs.flat())).toBeLessThan(16)
+    // Each crosspost adds one read, and a new server loads the profiles.
+    expect(Math.max(...costs.flat())).toBeLessThan(17)
   })
 })

@@ -11,6 +11,7 @@ import { jobTable } from '../../../../src/common/jobs/job-table.ts'
 import { memoryFile, withSearch, type MemoryFile } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
+import { createPost } from '../../../support/save-post.ts'
 import { loadTestTemplates } from '../../../support/template-folder.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -79,6 +80,24 @@ test('a page that was cached before another process erased data is not saved aft
   file.bytes = undefined
   await app.close()
   expect(file.bytes).toBeUndefined()
+})
+
+test('clearing a profile removes the saved pages that show it, and no other', async () => {
+  const app = await startServer()
+  const change = (description: string) =>
+    app.blog.profiles.change([['author/zoe', { description }]], { by: 'ann' })
+  await createPost(app.blog, { title: 'Zoo', author: 'Zoe' })
+  await change('Keeps bees')
+  await app.blog.settle()
+  app.clock.advance(limits.listingLagMs)
+  await requestRepeatedly(app, '/posts/short')
+  expect(await requestRepeatedly(app, '/posts/zoo')).toContain('Keeps bees')
+  await waitForKey(app, '/posts/zoo')
+  await change('')
+  await until('the page is removed', 30_000, () => !readKeys(file).includes('/posts/zoo'))
+  expect(readKeys(file)).toContain('/posts/short')
+  app.blog.riak.faults.fail({}, outage)
+  expect(await (await app.get('/posts/zoo')).text()).not.toContain('Keeps bees')
 })
 
 describe('a server restarted during a store outage', () => {

@@ -154,9 +154,12 @@ describe('template values', () => {
     const { htmlWithoutImage, minutes, ...post } = await posts.readJson()
     expect([htmlWithoutImage, minutes]).toEqual(['', 1])
     expect(Object.keys(post).sort().join(' ')).toBe(
-      'author authors canonicalUrl cover data excerpt featuredImage html id kind language pinned publishedAt slug summary tagNames tags title type updatedAt url',
+      'author authors canonicalUrl cover data excerpt featuredImage html id kind language metaDescription metaTitle pinned publishedAt section slug socialImage summary tagNames tags title type updatedAt url',
     )
-    expect(await (await posts.get(`/api/posts/${posts.post.id}`)).json()).toMatchObject(post)
+    const authors = [{ name: 'ann', slug: 'ann', url: 'https://blog.example/authors/ann' }]
+    expect(post).toMatchObject({ authors: [{ ...authors[0], profile: null }], section: null })
+    const response = await posts.get(`/api/posts/${posts.post.id}`)
+    expect(await response.json()).toMatchObject({ ...post, authors, section: '' })
 
     const sites = await openBlog(printJson('site'))
     await sites.app.blog.changeSettings({ menu: [{ name: 'Shop', url: '/shop' }] }, 'ann')
@@ -168,7 +171,7 @@ describe('template values', () => {
   test('describe the page', async () => {
     const { readJson } = await openBlog(printJson('page'))
     const home = { isHome: true, basePath: '', path: '/', url: 'https://blog.example/' }
-    expect(await readJson('/')).toEqual({ ...home, kind: 'home', status: 200 })
+    expect(await readJson('/')).toEqual({ ...home, kind: 'home', profile: null, status: 200 })
     expect(await readJson()).toMatchObject({ title: 'Tea', isHome: false, path: '/posts/tea' })
     expect(await readJson('/nothing')).not.toHaveProperty('url')
   })

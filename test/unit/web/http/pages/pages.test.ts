@@ -51,7 +51,7 @@ describe('every page', () => {
       expect(response.status).toBe(status)
       expect(await findHtmlErrors(html)).toEqual([])
       expect(html.match(/<h1[ >]/g)).toHaveLength(1)
-      expect(html).toMatch(/<body><a class="skip" href="#main">/)
+      expect(html).toMatch(/<body class="is-[^"]+"><a class="skip" href="#main">/)
       for (const part of ['<header', '<nav', '<main', '<aside', '<footer', '<html lang="en">']) {
         expect(html).toContain(part)
       }

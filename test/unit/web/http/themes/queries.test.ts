@@ -57,7 +57,8 @@ test('a query sees what an anonymous request sees', async () => {
   ] as const
   for (const fields of hidden) await publish({ title: 'Classified', ...fields })
   const { posts } = JSON.parse(await read('/api/posts')) as { posts: object[] }
-  const added = { htmlWithoutImage: '<p>Open.</p>\n', minutes: 1 }
+  const authors = [{ name: 'ann', slug: 'ann', url: expect.any(String), profile: null }]
+  const added = { htmlWithoutImage: '<p>Open.</p>\n', section: null, authors }
   expect(await readJson('/')).toEqual(posts.map((post) => ({ ...post, ...added })))
   expect(await read('/subscribe')).toContain('</output><p>Open.</p>')
   expect(await read('/subscribe')).not.toContain('Classified')

@@ -220,6 +220,35 @@ describe('in an outage', () => {
     expect(await clock.drive(readAll())).toEqual([200])
   })
 
+  test('a profile that another server has cleared is on no page, without a reader', async () => {
+    await clock.drive(writer.profiles.change([['tag/news', { description: 'Salt' }]], { by: 'a' }))
+    const { blog, read } = await start({
+      'footer.liquid': `{% query q = 'list=tags' %}[{{ q.tags.first.profile.text }}]{% endquery %}`,
+    })
+    for (const path of ['/posts/boats', '/tags/news']) expect(await read(path)).toContain('[Salt]')
+    await clock.drive(writer.profiles.change([['tag/news', { description: '' }]], { by: 'a' }))
+    await runServerJobs(clock, blog, 30_000)
+    riak.faults.makeUnavailable('get', 'queryIndex')
+    await clock.elapse(130_000, 10_000)
+    for (const path of ['/posts/boats', '/tags/news'])
+      expect(await read(path)).not.toContain('Salt')
+  })
+
+  test('an author without a public post is on no page, without a reader', async () => {
+    await saveAndSettle(clock, writer, secretId, { author: 'Hidden' })
+    const { blog, read } = await start({
+      'footer.liquid': `{% query q = 'list=authors' %}[{{ q.authors | map: 'name' | join: ',' }}]{% endquery %}`,
+    })
+    await runServerJobs(clock, blog, 30_000)
+    expect(await read('/posts/ships')).toContain('Hidden')
+    await saveAndSettle(clock, writer, secretId, { status: 'draft' })
+    await runServerJobs(clock, blog, 30_000)
+    riak.faults.makeUnavailable('get', 'queryIndex')
+    await clock.elapse(130_000, 10_000)
+    expect(await read('/posts/ships')).toContain('notice away')
+    expect(await read('/posts/ships')).not.toContain('Hidden')
+  })
+
   test('a page that reads nothing else keeps its blocks', async () => {
     const { blog, read } = await start({ 'footer.liquid': titles('tag=news') })
     await read('/subscribe')
