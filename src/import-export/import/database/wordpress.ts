@@ -20,13 +20,15 @@ const schema = {
   posts: `${postColumns} post_author`,
   postmeta: 'post_id meta_key meta_value',
   comments: `${commentColumns} comment_post_ID`,
-  users: 'ID user_login display_name',
+  users: 'ID user_login display_name user_email user_url',
+  usermeta: 'user_id meta_key meta_value',
   options: 'option_name option_value',
   terms: 'term_id name slug',
-  term_taxonomy: 'term_taxonomy_id term_id taxonomy',
+  term_taxonomy: 'term_taxonomy_id term_id taxonomy description',
   term_relationships: 'object_id term_taxonomy_id',
 } as const
-const settings = /^(?:home|siteurl|permalink_structure|tablepress_tables|sticky_posts)$/
+const settings =
+  /^(?:home|siteurl|blogname|blogdescription|permalink_structure|tablepress_tables|sticky_posts)$/
 
 export const wordpress: CmsAdapter = {
   name: 'WordPress',
@@ -36,6 +38,7 @@ export const wordpress: CmsAdapter = {
     (table !== 'posts' || !/^(?:revision|oembed_cache)$/.test(row.get('post_type') ?? '')) &&
     // Skip spam, as WXR exports do. It can outweigh all other data.
     (table !== 'comments' || !/spam|trash/.test(row.get('comment_approved') ?? '')) &&
+    (table !== 'usermeta' || row.get('meta_key') === 'description') &&
     settings.test(row.get('option_name') ?? 'home'),
   // Of other meta, the report needs only the name and whether it is empty.
   shorten: (table, row) =>
@@ -49,10 +52,16 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const options = tables.groupBy('options', 'option_name')
   const option = (name: string): string => options(name)[0]?.option_value ?? ''
   const home = option('home') || option('siteurl')
-  yield { kind: 'site', link: home }
+  yield { kind: 'site', link: home, title: option('blogname'), tagline: option('blogdescription') }
   const users = tables.indexBy('users', 'ID')
-  for (const { user_login: login, display_name: name } of tables.rows('users')) {
-    yield { kind: 'author', login: login.trim(), name: name.trim() }
+  const bios = tables.indexBy('usermeta', 'user_id')
+  for (const { ID, user_login: login, display_name: name, ...user } of tables.rows('users')) {
+    const profile = {
+      email: user.user_email,
+      website: user.user_url,
+      description: bios(ID).meta_value,
+    }
+    yield { kind: 'author', login: login.trim(), name: name.trim(), ...profile }
   }
   const posts = new Map(tables.rows('posts').map((row) => [row.ID, row]))
   const metas = tables.groupBy('postmeta', 'post_id')
@@ -60,6 +69,9 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const relationships = tables.groupBy('term_relationships', 'object_id')
   const taxonomies = tables.indexBy('term_taxonomy', 'term_taxonomy_id')
   const names = tables.indexBy('terms', 'term_id')
+  for (const { term_id: id, taxonomy, description } of tables.rows('term_taxonomy'))
+    if (/^(?:category|post_tag)$/.test(taxonomy))
+      yield { kind: 'term', id, name: names(id).name, description }
   const { table_post: tablePosts } = asObject(tryParseJson(option('tablepress_tables')))
   const tableIds = new Map(
     Object.entries(asObject(tablePosts)).map(([id, post]) => [asString(post), id]),

@@ -3,16 +3,43 @@
 import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
 import { unique } from '../../../common/encoding/text.ts'
 import type { SourceField } from '../text/source-fields.ts'
+import type { Note } from '../text/notes.ts'
+import { formatAuthors, formatByline } from '../text/plain-text.ts'
 import { deriveTable } from './watched-table.ts'
 import { stripInlineHtml } from '../html/html-tree.ts'
 
-/** Joins all authors into one byline. The field may be a string, a list, or tables with a name. */
-export function readByline(metadata: MetadataTable): string {
-  for (const key of ['author', 'authors', 'byline', 'creator']) {
-    const names = unique(readNames(metadata.get(key)).map(stripInlineHtml))
-    if (names.length > 0) return names.join(', ')
-  }
-  return ''
+/** The tables in which generators and themes keep a post's fields, starting with the front matter itself. */
+export const listTables = (metadata: MetadataTable): readonly MetadataTable[] => [
+  metadata,
+  ...['taxonomies', 'params', 'extra'].flatMap((name) => getTable(metadata, name) ?? []),
+]
+
+/** Finds the field that names the authors: a string, a list, or tables with a name. */
+export function findAuthors(metadata: MetadataTable): MetadataValue | undefined {
+  return listTables(metadata)
+    .values()
+    .flatMap((table) =>
+      ['author', 'authors', 'byline', 'creator'].values().map((key) => table.get(key)),
+    )
+    // Some themes have `author: true` to show the site's author.
+    .find((value) => readNames(value).some((name) => !/^(?:true|false|)$/.test(name)))
+}
+
+/**
+ * A string is free text, which may name several people. An item of a list, a table and a known key each name one.
+ * @param findName - looks a key up in the site's file of authors.
+ */
+export function toByline(
+  value: MetadataValue | undefined,
+  notes: Note[],
+  findName?: (key: string) => string | undefined,
+): string {
+  if (typeof value === 'string' && findName?.(value) === undefined)
+    return formatByline(stripInlineHtml(value), notes)
+  return formatAuthors(
+    readNames(value).map((key) => stripInlineHtml(findName?.(key) ?? key)),
+    notes,
+  )
 }
 
 /** Commas of any script (as in the editor), Pelican's semicolons (except in `&amp;`) and the `|` of CSV exports. */
@@ -29,10 +56,13 @@ export const tagKeys: readonly string[] = [
 ]
 
 /** Reads tags and categories, including Zola's `[taxonomies]`. A string is split at separators or between hashtags. */
-export function readTags(metadata: MetadataTable): readonly string[] {
+export function readTags(
+  metadata: MetadataTable,
+  keys: readonly string[] = tagKeys,
+): readonly string[] {
   const taxonomies = metadata.get('taxonomies')
   const tables = isTable(taxonomies) ? [metadata, taxonomies] : [metadata]
-  const texts = tables.flatMap((table) => tagKeys.flatMap((key) => readNames(table.get(key))))
+  const texts = tables.flatMap((table) => keys.flatMap((key) => readNames(table.get(key))))
   const split = texts.flatMap((text) =>
     /^#\S+(?:\s+#\S+)+$/.test(text.trim()) ? text.trim().split(/\s+/) : text.split(tagSeparator),
   )
@@ -52,31 +82,6 @@ export function readNames(value: MetadataValue | undefined): readonly string[] {
     return typeof name === 'string' ? [name] : []
   }
   return value.flatMap(readNames)
-}
-
-/** Maps the keys of an authors file to display names: `ann: {name: Ann Bee}` gives `ann` → `Ann Bee`. */
-export function authorNames(table: MetadataTable | undefined): ReadonlyMap<string, string> {
-  return new Map(
-    [...(table ?? [])].flatMap(([key, entry]) => {
-      const [name] = isTable(entry) ? readNames(entry.get('name')) : []
-      return name === undefined ? [] : [[key, name] as const]
-    }),
-  )
-}
-
-/** Replaces author keys with display names. */
-export function withAuthorNames(
-  metadata: MetadataTable,
-  names: ReadonlyMap<string, string>,
-): MetadataTable {
-  if (names.size === 0) return metadata
-  const named = ['author', 'authors'].flatMap((key) => {
-    const known = readNames(metadata.get(key)).map(
-      (name) => names.get(name.trim().toLowerCase()) ?? name,
-    )
-    return known.length === 0 ? [] : [[key, known] as const]
-  })
-  return new Map([...metadata, ...named])
 }
 
 /** Builds front matter from an object, omitting empty values. */

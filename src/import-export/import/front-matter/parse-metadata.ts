@@ -74,6 +74,17 @@ export function parseMetadata(source: string, language: MetadataLanguage): Parse
   }
 }
 
+/** Parses a data file, which is often a list. */
+export function parseData(source: string, extension: string): MetadataValue | undefined {
+  const text = source.replace(/^(?:---|\.\.\.)\s*$/gm, '')
+  const isToml = extension === 'toml'
+  const read = isToml
+    ? parseMetadata(source, 'TOML')
+    : parseMetadata(`value:\n${text.replace(/^/gm, '  ')}`, 'YAML')
+  if (read.kind !== 'metadata' || !(read.invalidLines ?? []).every(isRepeatedKey)) return undefined
+  return isToml ? read.metadata : read.metadata.get('value')
+}
+
 function parseJson(source: string): ParsedMetadata {
   const value: unknown = JSON.parse(source)
   if (typeof value === 'object' && value !== null)
@@ -99,7 +110,7 @@ function parseYaml(source: string): ParsedMetadata {
 
 const repeatedKey = 'duplicate key '
 
-export const isRepeatedKey = (invalidLine: string): boolean => invalidLine.startsWith(repeatedKey)
+const isRepeatedKey = (invalidLine: string): boolean => invalidLine.startsWith(repeatedKey)
 
 /** A key or list marker, and a quoted string or flow collection that ends a line. */
 const delimitedValue =

@@ -188,22 +188,41 @@ export function listLeadImages(
     (item) => isTable(item) && item.get('name') === 'featured-image',
   )
   const fields = new Map([...normalizeKeys(metadata), ['resources', resources]])
-  const own = normalizeKeys(declared)
-  const tables = [
-    own,
-    ...settingTables.flatMap((name) => getTable(own, name) ?? []).map(normalizeKeys),
-  ]
   return [
     ...readImages(fields, [
       ...coverKeys,
       'resources',
       ...(isTable(fields.get('image')) ? ['image'] : []),
     ]),
-    ...tables.flatMap((table) =>
+    // In Ringpost's own export, the image for previews is never a cover.
+    ...(declared.has('ringpost') ? [] : listImageTables(declared)).flatMap((table) =>
       readImages(table, [...coverKeys, ...[...table.keys()].filter((key) => previewKey.test(key))]),
     ),
     ...(previewImage === undefined ? [] : [{ target: previewImage, alt: '', caption: '' }]),
   ]
+}
+
+function listImageTables(declared: MetadataTable, names = settingTables): readonly MetadataTable[] {
+  const own = normalizeKeys(declared)
+  return [own, ...names.flatMap((name) => getTable(own, name) ?? []).map(normalizeKeys)]
+}
+
+/** The image for link previews: one that is named so, or else Hugo's `images` or Jekyll's `image`. */
+export function findSocialImage(declared: MetadataTable): string {
+  const tables = listImageTables(
+    declared,
+    settingTables.filter((name) => name !== 'header'),
+  ).toReversed()
+  const found = [/^(?:og|opengraph|social|share|seo|meta)/, /^images?$/, /^twitter/].flatMap(
+    (pattern) =>
+      tables.flatMap((table) =>
+        readImages(
+          table,
+          [...table.keys()].filter((key) => pattern.test(key) && previewKey.test(key)),
+        ),
+      ),
+  )
+  return found[0]?.target ?? ''
 }
 
 /** A value is a path or a table, or a list of these. */

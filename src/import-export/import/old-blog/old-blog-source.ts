@@ -21,12 +21,15 @@ import { normalizeHost, extractPath } from '../text/slugs.ts'
 import {
   createUploadFinder,
   resolveFiles,
+  resolveImage,
+  withSocialImage,
   InlineFiles,
   type FormatOptions,
   type OldSite,
 } from '../source/resolve-files.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
+import { OldProfiles } from './old-profiles.ts'
 import { deriveIdAndSlug, PostPlan } from './post-plan.ts'
 import {
   readComments,
@@ -64,11 +67,19 @@ export async function openOldBlog(
     close: async () => (bundledUploads ?? uploads)?.close?.(),
     plan: async (listener, blog) => {
       const plan = new PostPlan(options.oldSite)
-      const found = await firstPass(path, read(blog, listener), plan, listener, blog)
+      const profiles = new OldProfiles()
+      const found = await firstPass(path, read(blog, listener), { plan, profiles }, listener, blog)
+      const oldSite: OldSite = {
+        isUpload: (target) => isUpload(target, plan),
+        find: async (target) => uploads && (await findUpload(uploads, target)),
+        fetched: options.fetched,
+        link: plan.link,
+      }
       const zone = chooseZone(blog, found.timeZone)
       return {
         ...found,
-        posts: () => readPosts(read(blog), plan, { ...options, zone }, uploads, listener),
+        profiles: profiles.list(plan, (url) => resolveImage(url, oldSite)),
+        posts: () => readPosts(read(blog), plan, { ...options, zone }, oldSite, listener),
       }
     },
   }
@@ -77,7 +88,7 @@ export async function openOldBlog(
 async function firstPass(
   path: string,
   records: AsyncIterable<XmlPart<OldRecord>>,
-  plan: PostPlan,
+  { plan, profiles }: { readonly plan: PostPlan; readonly profiles: OldProfiles },
   listener: SourceListener,
   blog: TargetBlog,
 ): Promise<Omit<ImportPlan, 'posts'>> {
@@ -101,6 +112,7 @@ async function firstPass(
       listener.noted(describePost(post), { kind: reason, text: `not imported${comments}` })
       return
     }
+    profiles.addPost(post)
     await plan.addPost(number++, post, blog.importedSlug)
     for (const { slug = '', name } of post.terms?.filter(isTag) ?? []) {
       plan.tagRedirects.add(slug, htmlToLine(name))
@@ -112,10 +124,14 @@ async function firstPass(
 
   for await (const part of records) {
     isEmpty &&= part.kind === 'fault'
+    if (part.kind === 'author' || part.kind === 'term') profiles.add(part)
     if (part.kind === 'post') await planPost(part.post)
     else if (part.kind === 'shared') plan.addShared(part.key, part.html)
     else if (part.kind === 'author') plan.addAuthor(part)
+    else if (part.kind === 'term') plan.terms.set(part.id || 'none', htmlToLine(part.name))
     else if (part.kind === 'site') {
+      plan.title ||= htmlToLine(part.title ?? '')
+      plan.tagline ||= htmlToLine(part.tagline ?? '')
       plan.addSite(part.link, part.isExact)
       language ??= part.language
       timeZone ??= part.timeZone
@@ -166,15 +182,9 @@ async function* readPosts(
   records: AsyncIterable<XmlPart<OldRecord>>,
   plan: PostPlan,
   options: FormatOptions & { readonly zone: string },
-  uploads: Uploads | undefined,
+  oldSite: OldSite,
   listener: SourceListener,
 ): AsyncGenerator<SourceItem, void, undefined> {
-  const oldSite: OldSite = {
-    isUpload: (target) => isUpload(target, plan),
-    find: async (target) => (uploads === undefined ? undefined : await findUpload(uploads, target)),
-    fetched: options.fetched,
-    link: plan.link,
-  }
   let number = 0
   for await (const part of records) {
     if (part.kind !== 'post' || getSkipReason(part.post) !== undefined) continue
@@ -193,8 +203,13 @@ async function* readPosts(
       post,
       original: { text, syntax: isMarkdown ? 'markdown' : 'html', site: plan.site },
       fields,
-      resolveFiles: (storedBody) =>
-        resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline, plan),
+      resolveFiles: async (storedBody) => {
+        const find = createUploadFinder(oldSite, post.body, storedBody)
+        const resolved = await resolveFiles(post.body, find, inline, plan)
+        const { socialImage = '', featuredImageId = '' } = part.post
+        const isCover = socialImage === plan.images.get(featuredImageId)?.url
+        return withSocialImage(resolved, isCover ? '' : socialImage, oldSite)
+      },
       comments: (id) =>
         readComments(comments, { ...post, id }, options.zone, (note) =>
           listener.noted(post.origin, note),

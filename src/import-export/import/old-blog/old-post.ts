@@ -88,7 +88,10 @@ export interface OldPost {
   readonly text: string
   readonly isMarkdown?: boolean
   readonly excerpt?: string
+  /** The name or login of one person. */
   readonly author?: string
+  /** Free text, which may name several people. Overrides `author` and `authors`. */
+  readonly byline?: string
   /** The names or logins of co-authors. Overrides `author`. */
   readonly authors?: readonly OldTerm[]
   readonly published?: OldDate
@@ -101,6 +104,11 @@ export interface OldPost {
   readonly isEdited?: boolean
   readonly formerSlugs?: readonly string[]
   readonly canonicalUrl?: string
+  /** These two may have the variables of WordPress's SEO plugins. */
+  readonly metaTitle?: string
+  readonly metaDescription?: string
+  readonly socialImage?: string
+  readonly primaryTermId?: string
   /** The attachment id of the featured image. */
   readonly featuredImageId?: string
   /** The block editor's footnotes, as JSON. */
@@ -136,12 +144,27 @@ export type OldRecord =
       readonly login: string
       readonly name: string
       readonly isGuest?: boolean
+      /** HTML. */
+      readonly description?: string
+      readonly website?: string
+      readonly email?: string
+      /** The attachment id of their portrait. */
+      readonly imageId?: string
+    }
+  /** A category or tag. `name` and `description` are HTML. */
+  | {
+      readonly kind: 'term'
+      readonly id: string
+      readonly name: string
+      readonly description: string
     }
   /** The old site's URL. Empty if the record was some other site-level field. */
   | {
       readonly kind: 'site'
       readonly link: string
       readonly isExact?: boolean
+      readonly title?: string
+      readonly tagline?: string
       readonly language?: string
       readonly timeZone?: string
     }

@@ -50,6 +50,10 @@ export class PostPlan implements MovedUrls {
   readonly authors: Map<string, string> = new Map()
   /** Display names of authors without an account, keyed by term slug. */
   readonly guests: Map<string, string> = new Map()
+  /** The names of categories and tags, keyed by id. */
+  readonly terms: Map<string, string> = new Map()
+  title = ''
+  tagline = ''
   /** Keyed by attachment id. */
   readonly images: Map<string, OldImage> = new Map()
   /** Ids of attachments, by the post that they belong to. */

@@ -1,16 +1,26 @@
 /** Converts an `OldPost` and its comment threads to Ringpost's posts and comments. */
 
 import { pickLanguage } from '../text/translations.ts'
-import type { Tagged } from '../../../../buckets/names.ts'
+import { unquoteByline, type Tagged } from '../../../../buckets/names.ts'
+import { optionalCharLimits } from '../../../../buckets/posts/fields/optional-fields.ts'
+import { importTagKey } from '../source/profiles.ts'
+import { expandVariables } from './seo-variables.ts'
 import { localTimeToUtc } from '../../../common/time/time-zone.ts'
 import { limits } from '../../../common/limits.ts'
-import { oneLine, unique } from '../../../common/encoding/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import { removeHiddenParts } from '../../../content/syntax/hidden-parts.ts'
 import { feedIdentity, type SourcePost, type SourceComment } from '../source/import-source.ts'
 import { noteDraft, type Note } from '../text/notes.ts'
 import { readDate, type OffsetTime } from '../text/dates.ts'
 import { stripInlineHtml, htmlToLine } from '../html/html-tree.ts'
-import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
+import {
+  formatAuthors,
+  formatByline,
+  truncate,
+  sanitizeText,
+  postTitle,
+  importTags,
+} from '../text/plain-text.ts'
 import { rewriteLinks } from '../source/moved-links.ts'
 import { extractPath, postPath } from '../text/slugs.ts'
 import type { OldDate, OldPost, OldStatus, OldTerm, OldComment } from './old-post.ts'
@@ -71,7 +81,7 @@ export function readPost(
   { html, zone }: { readonly html: 'keep' | 'markdown'; readonly zone: string },
 ): SourcePost {
   const notes: Note[] = []
-  const { number: postNumber = '', text, author = '', isMarkdown = false } = post
+  const { number: postNumber = '', text, isMarkdown = false } = post
   const { body, teaser } = convertWordPressBody(
     text,
     {
@@ -90,9 +100,6 @@ export function readPost(
   )
   const status = resolveStatus(post, notes)
   const excerpt = htmlToLine(sanitizeText(post.excerpt ?? '', []))
-  const byline =
-    joinCoAuthors(post.authors ?? [], plan) ||
-    sanitizeText(stripInlineHtml(plan.authors.get(author) ?? author), [])
   const { customFields = [], fields, enclosure = findEnclosure(customFields, fields) } = post
   const kind = post.type === 'page' ? 'page' : 'post'
   const linked = rewriteLinks(withExternalLink(body, customFields, fields), plan, notes, {
@@ -100,7 +107,7 @@ export function readPost(
     path: postPath(kind, slug),
   })
   const key = post.guid || post.link || ''
-  return {
+  const read: SourcePost = {
     id,
     ...(!globalKey.test(key) && { localKey: key }),
     origin: describePost(post),
@@ -114,7 +121,9 @@ export function readPost(
     isSlugExplicit: (post.slug ?? '') !== '',
     status,
     kind,
-    author: formatByline(byline),
+    author: post.byline
+      ? formatByline(stripInlineHtml(post.byline), notes)
+      : formatAuthors(listAuthors(post, plan), notes),
     ...pickLanguage(post.language),
     ...plan.translations.getFields(slug),
     canonicalUrl: post.canonicalUrl ?? '',
@@ -124,6 +133,44 @@ export function readPost(
     ...feedIdentity(buildFeedId(post, id, plan.link), toUtcOrLocal(post.changed, zone)),
     aliases: listAliases(post),
     notes,
+  }
+  if (plan.images.has(post.featuredImageId ?? '')) fields.use('_thumbnail_id')
+  fields.keep(post.canonicalUrl, post.socialImage)
+  return { ...read, ...readSeoFields(post, read, plan, fields) }
+}
+
+/** A value that cannot be imported stays unused. One that repeats the title or summary would hide later edits of it. */
+function readSeoFields(
+  { terms = [], primaryTermId = '', metaTitle = '', metaDescription = '' }: OldPost,
+  { title, summary, tags, author }: SourcePost,
+  plan: PostPlan,
+  fields: SourceFields,
+): Pick<SourcePost, 'section' | 'metaTitle' | 'metaDescription'> {
+  const primary = plan.terms.get(primaryTermId) ?? ''
+  const categories = terms.flatMap(({ name, taxonomy }) =>
+    taxonomy === 'category' ? htmlToLine(name) : [],
+  )
+  const category = [primary, ...categories].find((name) => tags.includes(importTagKey(name))) ?? ''
+  if (categories.length === 1 || (primary !== '' && category === primary))
+    for (const plugin of ['rank_math', '_yoast_wpseo']) fields.use(`${plugin}_primary_category`)
+  const values = {
+    title,
+    category,
+    excerpt: summary,
+    name: unquoteByline(author),
+    sitename: plan.title,
+    sitedesc: plan.tagline,
+  }
+  const expand = (template: string, charsMax: number, ...repeated: string[]): string => {
+    const text = expandVariables(sanitizeText(htmlToLine(template), []), values)
+    if (text === undefined || text.length > charsMax) return ''
+    fields.keep(template)
+    return repeated.includes(text) ? '' : text
+  }
+  return {
+    section: importTagKey(category),
+    metaTitle: expand(metaTitle, optionalCharLimits.metaTitle, title, `${title} - ${plan.title}`),
+    metaDescription: expand(metaDescription, optionalCharLimits.metaDescription, summary),
   }
 }
 
@@ -141,12 +188,12 @@ function buildFeedId(post: OldPost, id: string, site: string): string {
 }
 
 /** Co-Authors Plus and PublishPress name the authors by login, or by a guest's name. */
-function joinCoAuthors(authors: readonly OldTerm[], plan: PostPlan): string {
-  const names = authors.map(({ name, slug = '' }) => {
-    const known = plan.guests.get(slug) ?? plan.authors.get(name)
-    return oneLine(sanitizeText(htmlToLine(known ?? (name || slug)), []))
-  })
-  return unique(names).join(', ')
+function listAuthors({ author = '', authors = [] }: OldPost, plan: PostPlan): readonly string[] {
+  const names = authors.flatMap(
+    ({ name, slug = '' }) =>
+      stripInlineHtml(plan.guests.get(slug) ?? plan.authors.get(name) ?? (name || slug)) || [],
+  )
+  return names.length > 0 ? names : [stripInlineHtml(plan.authors.get(author) ?? author)]
 }
 
 /** Report labels for the non-public statuses that become drafts. */

@@ -211,7 +211,9 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     },
     zone: getString(getConfig(), 'timezone'),
     // Matches Hugo's feed template. Older versions had `author` outside `params`.
-    author: settings.flatMap((item) => readNames(item?.get('author')))[0],
+    author: settings
+      .map((item) => item?.get('author'))
+      .find((value) => readNames(value).length > 0),
     postFolders: new Set(
       settings
         .flatMap((item) => getStrings(item, 'mainsections'))

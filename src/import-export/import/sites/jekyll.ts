@@ -8,16 +8,13 @@
 import { extractPath } from '../text/slugs.ts'
 import { posix } from 'node:path'
 import {
-  isRepeatedKey,
   isTable,
-  parseMetadata,
+  parseData,
   type MetadataTable,
   type MetadataValue,
 } from '../front-matter/parse-metadata.ts'
 import {
-  authorNames,
   readNames,
-  withAuthorNames,
   isTrue,
   getList,
   withDefaults,
@@ -54,7 +51,6 @@ interface Jekyll {
   /** Set if the configuration may hide any page. */
   readonly hiddenReason: string | undefined
   /** Display names, keyed by the author keys used in front matter. */
-  readonly authors: ReadonlyMap<string, string>
   /** The content folder. Empty for the imported folder itself. */
   readonly source: string
 }
@@ -84,13 +80,8 @@ export async function openJekyll(
   const named = getString(config, isHexo ? 'source_dir' : 'source') ?? (isHexo ? 'source' : '')
   const isKnown = found !== undefined
   const inSource = normalizeFolder(named)
-  const data = ['yml', 'yaml', 'json'].map((extension) => `_data/authors.${extension}`)
-  const files = data.map((file) => (inSource === '' ? file : `${inSource}/${file}`))
-  const authors = authorNames(
-    (await readConfig(folder, files))?.table ?? getTable(config, 'authors'),
-  )
   const hiddenReason = found?.hiddenReason ?? production?.hiddenReason
-  const jekyll = { config, hiddenReason, isKnown, authors, isHexo, source: inSource }
+  const jekyll = { config, hiddenReason, isKnown, isHexo, source: inSource }
   const templateFolders = isHexo
     ? []
     : ['layouts', 'includes']
@@ -115,7 +106,7 @@ export async function openJekyll(
     readsPermalinks: true,
     staticFolders: [[inSource, '']],
     zone: getString(config, 'timezone'),
-    author: readNames(withAuthorNames(config, authors).get('author')).join(', '),
+    author: config.get('author'),
     isLiquid: !isHexo,
     hasTags: true,
     isRubyLiquid: !isHexo,
@@ -148,11 +139,7 @@ async function readSiteData(folder: SiteFolder, source: string): Promise<Metadat
   for (const path of folder.dataFiles) {
     const [, name] = /^_data\/([^/]+)\.(?:ya?ml|json)$/.exec(relativeTo(source, path) ?? '') ?? []
     if (name === undefined || data.size >= dataFilesMax) continue
-    // The parser accepts only a table, and a data file is often a list.
-    const text = ((await folder.readData(path)) ?? '').replace(/^(?:---|\.\.\.)\s*$/gm, '')
-    const read = parseMetadata(`value:\n${text.replace(/^/gm, '  ')}`, 'YAML')
-    const isValid = read.kind === 'metadata' && (read.invalidLines ?? []).every(isRepeatedKey)
-    const value = isValid ? read.metadata.get('value') : undefined
+    const value = parseData((await folder.readData(path)) ?? '', 'yml')
     if (value !== undefined) data.set(name.toLowerCase(), value)
   }
   return data
@@ -193,9 +180,8 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
   if (isPage && isTemplate(path, text.body)) return skipReasons.templates
   const defaults = defaultsFor(path, location.type, config)
   const defaulted = withDefaults(text.metadata ?? new Map(), defaults)
-  const authored = withAuthorNames(defaulted, jekyll.authors)
   const named = withCategories(
-    jekyll.isHexo ? authored : withSpacedTags(authored),
+    jekyll.isHexo ? defaulted : withSpacedTags(defaulted),
     location,
     jekyll,
   )

@@ -43,7 +43,7 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
         // Prefer the title in the body, because `p-name` may be shortened.
         title: extract(titleInText) || name,
         summary: extract(/class="p-summary">((?:(?!"p-summary)[^])*?)<\/section>/),
-        author: extract(/class="p-author[^"]*">((?:(?!"p-author)[^])*?)<\/a>/),
+        author: [extract(/class="p-author[^"]*">((?:(?!"p-author)[^])*?)<\/a>/)],
         date: extract(/class="dt-published" datetime="([^"]*)"/),
         tags: Array.from(html.matchAll(/class="p-tag">([^<]*)</g), ([, tag = '']) => tag),
         aliases: extract(/<a href="([^"]*)" class="p-canonical"/),

@@ -54,14 +54,7 @@ import {
   readVuePressExclusions,
   type ReadExclusions,
 } from './generator-exclusions.ts'
-import {
-  getTable,
-  getString,
-  withDefaults,
-  getStrings,
-  authorNames,
-  withAuthorNames,
-} from '../front-matter/accessors.ts'
+import { getTable, getString, withDefaults, getStrings } from '../front-matter/accessors.ts'
 import { dateFromPath } from '../text/dates.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import { feedAt } from './feeds.ts'
@@ -285,7 +278,7 @@ function buildMkDocsUrl(
 }
 
 /*
- * Docusaurus: a blog beside documentation, with its authors in a file.
+ * Docusaurus: a blog beside documentation.
  * Source: docusaurus.io/docs/blog, docusaurus.io/docs/api/plugins/@docusaurus/plugin-content-blog.
  */
 
@@ -299,8 +292,6 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
     ['js', 'ts', 'mjs', 'cjs'].map((extension) => `docusaurus.config.${extension}`),
   )
   if (found === undefined) return undefined
-  const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
-  const authors = authorNames((await readConfig(folder, files))?.table)
   const script = await readScript(folder, found.path)
   const checkFile = readDocusaurusExclusions(script)
   const localeSetting = resolveAll(findProperties(script, 'locales').slice(0, 1))
@@ -342,7 +333,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
       const plugin = type ?? (postPath ? 'blog' : path.startsWith('docs/') ? 'docs' : 'pages')
       return {
         metadata: markUnpublished(
-          withAuthorNames(metadata ?? new Map(), authors),
+          metadata ?? new Map(),
           preferCertain(checkFile(plugin, contentPath), checkLocale(language)),
         ),
         kind: postPath === undefined ? 'page' : 'post',

@@ -14,6 +14,7 @@ import {
   parseMetadata,
   type FrontMatter,
   type MetadataTable,
+  type MetadataValue,
 } from '../front-matter/parse-metadata.ts'
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
@@ -100,7 +101,7 @@ export interface Site {
   /** The default language of posts. */
   readonly language?: string | undefined
   /** The default author. */
-  readonly author?: string | undefined
+  readonly author?: MetadataValue | undefined
   /** The old site's URL, which may have a path. */
   readonly url?: string | undefined
   /** Whether the generator put the base path before links that start with a slash. */

@@ -34,6 +34,11 @@ export class SourceFields {
     }
   }
 
+  /** Runs a reader without recording its reads. */
+  peek<T>(read: () => T): T {
+    return this.useIf(() => false, read)
+  }
+
   /** Records values that the post has, whichever fields they are in. */
   keep(...values: readonly (string | undefined)[]): void {
     const kept = new Set(values.map((value) => toKey(value ?? '')))

@@ -44,14 +44,25 @@ const accessMeta = [
 ]
 const unrestricted = /^(?:|0|none|all|everybody|a:0:\{\})$/i
 
-/** Rank Math's comes first: it copies Yoast's value when it replaces that plugin, and leaves the old one. */
-const canonicalMeta = ['rank_math_canonical_url', '_yoast_wpseo_canonical']
+/** Rank Math's come first: it copies Yoast's values when it replaces that plugin, and leaves the old ones. */
+const seoMeta = {
+  canonicalUrl: ['rank_math_canonical_url', '_yoast_wpseo_canonical'],
+  metaTitle: ['rank_math_title', '_yoast_wpseo_title'],
+  metaDescription: ['rank_math_description', '_yoast_wpseo_metadesc'],
+  socialImage: [
+    'rank_math_facebook_image',
+    '_yoast_wpseo_opengraph-image',
+    'rank_math_twitter_image',
+    '_yoast_wpseo_twitter-image',
+  ],
+  primaryTermId: ['rank_math_primary_category', '_yoast_wpseo_primary_category'],
+} as const
 
 /** Meta keys that the importer interprets. */
 const knownMeta: ReadonlySet<string> = new Set([
   ...accessMeta,
-  ...canonicalMeta,
-  'cap-display_name',
+  ...Object.values(seoMeta).flat(),
+  ...['display_name', 'description', 'website', 'user_email'].map((name) => `cap-${name}`),
   '_edit_last',
   '_thumbnail_id',
   '_wp_attachment_image_alt',
@@ -70,7 +81,7 @@ export const isWantedMeta = (key: string): boolean => knownMeta.has(key) || isCu
 
 /** Locks, caches, counters, scores, and records of what was already sent or converted. */
 const bookkeeping =
-  /^_?(?:edit_(?:last|lock)|encloseme|pingme|oembed_|wp_(?:old_date|trash_meta_|desired_post_slug|page_template)|wpas_|wpcom_is_markdown|publicize_|jetpack_(?:related_posts_cache|post_was_ever_published)|last_editor_used_jetpack|rest_api_|dsq_|timeline_notification|yoast_wpseo_(?:linkdex|content_score|estimated-reading-time|wordproof)|rank_math_(?:\w*score|internal_links_processed|analytic_object_id))/
+  /^_?(?:edit_(?:last|lock)|encloseme|pingme|oembed_|wp_(?:old_date|trash_meta_|desired_post_slug|page_template)|wpas_|wpcom_is_markdown|publicize_|jetpack_(?:related_posts_cache|post_was_ever_published)|last_editor_used_jetpack|rest_api_|dsq_|timeline_notification|yoast_wpseo_(?:linkdex|content_score|estimated-reading-time|wordproof|\w+-image-id)|rank_math_(?:\w*score|internal_links_processed|analytic_object_id|\w+_image_id))/
 
 const statuses: Readonly<Record<string, OldStatus>> = {
   '': 'published',
@@ -109,7 +120,14 @@ export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord>
     yield { kind: 'shared', key: number, html: post.row.post_content }
   } else {
     const name = first('cap-display_name') ?? title
-    if (type === 'guest-author') yield { kind: 'author', login: row.post_name, name, isGuest: true }
+    const [description = '', website = '', email = ''] = [
+      'description',
+      'website',
+      'user_email',
+    ].map((key) => first(`cap-${key}`))
+    const profile = { name, description, website, email, imageId: first('_thumbnail_id') ?? '' }
+    if (type === 'guest-author')
+      yield { kind: 'author', login: row.post_name, isGuest: true, ...profile }
     yield { kind: 'post', post: toOldPost(post) }
   }
 }
@@ -156,8 +174,14 @@ function toOldPost(post: WordPressPost): OldPost {
     isEdited:
       authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
     formerSlugs: read('_wp_old_slug'),
-    canonicalUrl: canonicalMeta.flatMap(read).find(Boolean) ?? '',
-    featuredImageId: read('_thumbnail_id')[0] ?? '',
+    // These count as used once the post has them.
+    ...Object.fromEntries(
+      Object.entries(seoMeta).map(([name, keys]) => [
+        name,
+        keys.flatMap((key) => getMeta(post, key)).find(Boolean) ?? '',
+      ]),
+    ),
+    featuredImageId: getMeta(post, '_thumbnail_id')[0] ?? '',
     fields,
     customFields: post.meta.filter(([key]) => isCustomField(key)),
     footnotes: read('footnotes')[0] ?? '',

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { normaliseTags } from '../../../../../buckets/names.ts'
 import { readFrontMatter } from '../../../../../src/import-export/import/front-matter/front-matter.ts'
 import {
-  readByline,
+  findAuthors,
+  toByline,
   readTags,
 } from '../../../../../src/import-export/import/front-matter/accessors.ts'
 
@@ -13,7 +14,7 @@ const parse = (yaml: string) => {
   return read.metadata
 }
 
-describe('readByline', () => {
+describe('toByline', () => {
   test.each([
     ['author: Isaac Z. Schlueter', 'Isaac Z. Schlueter'],
     ["author: 'Rod Vagg (@rvagg)'", 'Rod Vagg (@rvagg)'],
@@ -22,10 +23,18 @@ describe('readByline', () => {
     ['author: {name: Ann, email: a@b.example}', 'Ann'],
     ['author: Ann\nauthors: [Ben]', 'Ann'],
     ['authors: [Ann, Ann]', 'Ann'],
+    ['author: Ana and Ben', 'Ana and Ben'],
+    ['author: {name: Parks & Gardens}', '"Parks & Gardens"'],
+    ['authors: [Ann, "Mia Roy, MPH"]', 'Ann, Mia Roy,\\ MPH'],
+    ['authors: [Ann, "Ben Lee, Jr."]', 'Ann, Ben Lee, Jr.'],
+    ['authors: ["Ann <a@b.example>", ben@b.example]', 'Ann, ben'],
+    ['taxonomies: {authors: [Ann, Ben]}', 'Ann, Ben'],
+    ['author: true\nextra: {author: {name: Ann}}', 'Ann'],
+    ['author: Ben\nparams: {author: Ann}', 'Ben'],
     ['author: []', ''],
     ['title: x', ''],
   ])('reads the authors in %s', (yaml, author) => {
-    expect(readByline(parse(yaml))).toBe(author)
+    expect(toByline(findAuthors(parse(yaml)), [])).toBe(author)
   })
 })
 

@@ -22,7 +22,7 @@ test.each([
   ['Ann (ann@a.example), bob@b.example', 'Ann, bob'],
   ['@ann@social.example', '@ann@social.example'],
 ])('formatByline hides email addresses: %s becomes %s', (text, rendered) => {
-  expect(formatByline(text)).toBe(rendered)
+  expect(formatByline(text, [])).toBe(rendered)
 })
 
 test("sanitizeText converts Word's vertical tab to a newline", () => {

@@ -111,7 +111,7 @@ describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (vers
       tags: ['news', 'riak'],
       publishedAt: '2020-02-03T11:00:00.000Z',
     })
-    expect((await post('by-bob')).author).toBe(version === '1.0' ? 'bob' : 'Bob & Sons')
+    expect((await post('by-bob')).author).toBe(version === '1.0' ? 'bob' : '"Bob & Sons"')
     expect((await post('about-us')).kind).toBe('page')
     const { comments } = await blog.comments.ofPost(hello.id, { limit: 10 })
     const ids = comments.map(({ id }) => id)
