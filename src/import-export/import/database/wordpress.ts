@@ -14,6 +14,7 @@ import {
   convertWordPressPost,
   type WordPressPost,
 } from '../wordpress/wordpress-post.ts'
+import { parseRegexRule, parseRule } from '../sites/redirect-rules.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
 
 const schema = {
@@ -22,6 +23,7 @@ const schema = {
   comments: `${commentColumns} comment_post_ID`,
   users: 'ID user_login display_name user_email user_url',
   usermeta: 'user_id meta_key meta_value',
+  redirection_items: 'url regex position status action_code action_data match_type',
   options: 'option_name option_value',
   terms: 'term_id name slug',
   term_taxonomy: 'term_taxonomy_id term_id taxonomy description',
@@ -72,6 +74,23 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   for (const { term_id: id, taxonomy, description } of tables.rows('term_taxonomy'))
     if (/^(?:category|post_tag)$/.test(taxonomy))
       yield { kind: 'term', id, name: names(id).name, description }
+  // The table of the Redirection plugin.
+  for (const rule of tables
+    .rows('redirection_items')
+    .toSorted((a, b) => +a.position - +b.position)) {
+    const isConditional = rule.match_type !== 'url'
+    const parse = rule.regex === '1' && !isConditional ? parseRegexRule : parseRule
+    if (rule.status !== 'disabled')
+      yield {
+        kind: 'rule',
+        rule: parse('redirection_items', [
+          rule.url,
+          rule.action_data,
+          rule.action_code,
+          isConditional,
+        ]),
+      }
+  }
   const { table_post: tablePosts } = asObject(tryParseJson(option('tablepress_tables')))
   const tableIds = new Map(
     Object.entries(asObject(tablePosts)).map(([id, post]) => [asString(post), id]),

@@ -29,6 +29,8 @@ import {
 } from '../source/resolve-files.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
+import type { RedirectRule } from '../sites/redirect-rules.ts'
+import { planRedirects } from '../source/plan-redirects.ts'
 import { OldProfiles } from './old-profiles.ts'
 import { deriveIdAndSlug, PostPlan } from './post-plan.ts'
 import {
@@ -38,6 +40,7 @@ import {
   getUtcOffset,
   describePost,
   readPost,
+  resolveStatus,
 } from './source-post.ts'
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -97,6 +100,7 @@ async function firstPass(
    * it.
    */
   const offsets = new Map<string, OffsetTime>()
+  const rules: RedirectRule[] = []
   const faults = new Set<string>()
   let isEmpty = true
   let number = 0
@@ -113,7 +117,7 @@ async function firstPass(
       return
     }
     profiles.addPost(post)
-    await plan.addPost(number++, post, blog.importedSlug)
+    await plan.addPost(number++, post, resolveStatus(post, []), blog.importedSlug)
     for (const { slug = '', name } of post.terms?.filter(isTag) ?? []) {
       plan.tagRedirects.add(slug, htmlToLine(name))
     }
@@ -126,6 +130,7 @@ async function firstPass(
     isEmpty &&= part.kind === 'fault'
     if (part.kind === 'author' || part.kind === 'term') profiles.add(part)
     if (part.kind === 'post') await planPost(part.post)
+    else if (part.kind === 'rule') rules.push(part.rule)
     else if (part.kind === 'shared') plan.addShared(part.key, part.html)
     else if (part.kind === 'author') plan.addAuthor(part)
     else if (part.kind === 'term') plan.terms.set(part.id || 'none', htmlToLine(part.name))
@@ -160,6 +165,7 @@ async function firstPass(
     timeZone,
     language,
     tagAddresses: plan.tags,
+    redirects: planRedirects(rules, plan, listener),
     siteUrls: [...plan.site.hosts].map((host) => `https://${host}/${plan.site.basePath}`),
   }
 }

@@ -6,6 +6,7 @@
  */
 
 import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
+import type { RedirectRule } from '../sites/redirect-rules.ts'
 import type { Enclosure } from '../text/attachments.ts'
 import type { SourceField, SourceFields } from '../text/source-fields.ts'
 
@@ -136,6 +137,7 @@ export interface OldFile extends OldImage {
 export type OldRecord =
   | { readonly kind: 'post'; readonly post: OldPost }
   | { readonly kind: 'file'; readonly file: OldFile }
+  | { readonly kind: 'rule'; readonly rule: RedirectRule }
   /** A reusable block or table that several posts may embed. */
   | { readonly kind: 'shared'; readonly key: string; readonly html: string }
   /** Maps a login to a display name. A guest has no account, so `login` is a term slug. */

@@ -38,8 +38,10 @@ export class PostPlan implements MovedUrls {
   site: OldSiteUrl = parseOldSiteUrl([])
   readonly tagRedirects: TagRedirects = new TagRedirects()
   readonly tags: ReadonlyMap<string, string> = this.tagRedirects.bySlug
-  /** Old URLs of posts → new paths. */
-  readonly #paths = new Map<string, string>()
+  /** Keyed by old URL. */
+  readonly #posts = new Map<string, PlannedPost>()
+  /** The old URLs that redirect rules add, keyed by slug. */
+  readonly ruleAliases: Map<string, string[]> = new Map()
   /** Attachment pages → their file. */
   readonly #files = new Map<string, string>()
   readonly #hosts = new Set<string>()
@@ -75,8 +77,23 @@ export class PostPlan implements MovedUrls {
     this.#exportedLink = ''
   }
 
-  readonly find = (alias: string): string | undefined =>
-    this.#paths.get(alias) ?? this.#files.get(alias)
+  readonly findPost = (alias: string): PlannedPost | undefined => this.#posts.get(alias)
+
+  readonly find = (alias: string): string | undefined => {
+    const post = this.#posts.get(alias)
+    return post ? postPath(post.kind, post.slug) : this.#files.get(alias)
+  }
+
+  readonly addAlias = (alias: string, post: PlannedPost): string | undefined => {
+    const owner = this.#posts.get(alias)
+    if (owner !== undefined) return owner === post ? undefined : 'another post had that path'
+    if (!isAliasPath(alias)) return 'it is not a valid path'
+    if (++post.aliasCount > limits.aliasesMax)
+      return `a post can have ${limits.aliasesMax} old URLs`
+    this.ruleAliases.getOrInsert(post.slug, []).push(alias)
+    this.#posts.set(alias, post)
+    return undefined
+  }
 
   addSite(link: string, isExact = false): void {
     const url = parseUrl(link)
@@ -127,6 +144,7 @@ export class PostPlan implements MovedUrls {
   async addPost(
     position: number,
     post: OldPost,
+    status: SourcePost['status'],
     importedSlug: (id: string) => Promise<string | undefined>,
   ): Promise<void> {
     const derived = deriveIdAndSlug(post)
@@ -148,13 +166,24 @@ export class PostPlan implements MovedUrls {
     if (id !== derived.id || slug !== derived.slug) this.renamed.set(position, { id, slug })
     if (post.translationKey !== undefined && post.status === 'published')
       this.translations.add({ slug, ...pickLanguage(post.language) }, [post.translationKey])
-    const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
-    for (const alias of listAliases({ ...post, link: this.toOldUrl(post.link ?? '') })) {
-      const key = alias.replace(/\/index\.html$/, '')
-      this.#paths.getOrInsert(key, path)
+    const aliases = listAliases({ ...post, link: this.toOldUrl(post.link ?? '') })
+    const planned: PlannedPost = {
+      kind: post.type === 'page' ? 'page' : 'post',
+      slug,
+      status,
+      aliasCount: aliases.length,
     }
+    for (const alias of aliases)
+      this.#posts.getOrInsert(alias.replace(/\/index\.html$/, ''), planned)
   }
 }
+
+type PlannedPost = Pick<SourcePost, 'kind' | 'slug' | 'status'> & { aliasCount: number }
+
+const isAliasPath = (path: string): boolean =>
+  path !== '' &&
+  path.length <= limits.aliasCharsMax &&
+  !/\p{Cc}|(?:^|\/)\.{1,2}(?:\/|$)/u.test(path)
 
 export type IdAndSlug = Pick<SourcePost, 'id' | 'slug'>
 
@@ -190,8 +219,7 @@ export function listAliases(post: OldPost): readonly string[] {
     // Squarespace writes `/blog/name`. A URL with a fragment is not an alias.
     const isPath = /^(?:https?:\/\/|\/)[^#]*$/i.test(url) && query === undefined
     const path = isPath ? extractPath(url) : ''
-    if (path === '' || path.length > limits.aliasCharsMax || /(?:^|\/)\.{1,2}(?:\/|$)/.test(path))
-      continue
+    if (!isAliasPath(path)) continue
     aliases.add(path)
     for (const old of formerSlugs) {
       const slug = extractPath(old)

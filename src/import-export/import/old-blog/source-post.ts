@@ -131,7 +131,7 @@ export function readPost(
     commentsClosed: post.areCommentsClosed === true,
     ...resolveDate(post, status, zone, notes),
     ...feedIdentity(buildFeedId(post, id, plan.link), toUtcOrLocal(post.changed, zone)),
-    aliases: listAliases(post),
+    aliases: [...listAliases(post), ...(plan.ruleAliases.get(slug) ?? [])],
     notes,
   }
   if (plan.images.has(post.featuredImageId ?? '')) fields.use('_thumbnail_id')
@@ -204,7 +204,7 @@ const draftReasons: Readonly<Partial<Record<OldStatus, string>>> = {
   pending: 'posts pending review',
 }
 
-function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
+export function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
   const { status = 'published' } = post
   const toDraft = (description: string): 'draft' => noteDraft(description, notes)
   if (post.hasPassword === true) return toDraft('password-protected posts')

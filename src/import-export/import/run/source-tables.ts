@@ -1,7 +1,6 @@
 /** Adds a source's profiles and redirect rules. Whatever was set, cleared or removed in the blog stays so. */
 
 import { isSameJson } from '../../../../buckets/canonical-json.ts'
-import { splitByline } from '../../../../buckets/names.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { authorPath } from '../../../../buckets/sites/listing-paths.ts'
 import type { Redirect } from '../../../../buckets/sites/redirects.ts'
@@ -14,6 +13,7 @@ import {
   type ImportPlan,
   type SourceProfile,
 } from '../source/import-source.ts'
+import { listProfileNames } from '../source/profiles.ts'
 import type { ImportMedia } from './import-media.ts'
 import type { ImportTarget } from './import-target.ts'
 import { describeError, isItemError } from './item-errors.ts'
@@ -39,8 +39,7 @@ export class SourceTables {
 
   /** Call with each post as the source has it, and as the blog has it. */
   noteNames({ author, tags }: Pick<PostFields, 'author' | 'tags'>, isInUse: boolean): void {
-    const authors = splitByline(author).map(({ slug }) => `author/${slug}` as const)
-    for (const name of [...authors, ...tags.map((tag) => `tag/${tag}` as const)])
+    for (const name of listProfileNames(author, tags))
       if (isInUse || !this.#isInUse.has(name)) this.#isInUse.set(name, isInUse)
   }
 

@@ -174,10 +174,10 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
   // Jekyll copies files without front matter unchanged (a README). Plain text files such as robots.txt are not pages.
   if (isPage && (text.metadata === undefined || /\.txt$/i.test(path))) return skipReasons.outside
   if (isPage && /^(?:_pages\/)?404\.\w+$/.test(path)) return skipReasons.errors
-  if (isPage && text.metadata?.has('redirect_to') === true && text.body.trim() === '')
-    return skipReasons.redirects
-  if (isPage && isList(text.body)) return skipReasons.lists
-  if (isPage && isTemplate(path, text.body)) return skipReasons.templates
+  const [redirectTo] = getStrings(text.metadata, 'redirect_to')
+  const isOnlyRedirect = redirectTo !== undefined && text.body.trim() === ''
+  if (isPage && !isOnlyRedirect && isList(text.body)) return skipReasons.lists
+  if (isPage && !isOnlyRedirect && isTemplate(path, text.body)) return skipReasons.templates
   const defaults = defaultsFor(path, location.type, config)
   const defaulted = withDefaults(text.metadata ?? new Map(), defaults)
   const named = withCategories(
@@ -230,6 +230,7 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
         : inferContentType([location.type], location.inner, metadata),
     path: location.inner,
     language: language.prefix?.toLowerCase(),
+    redirectTo,
     buildUrl: (values) => listUrls(values)[0],
     listOtherUrls: (values) => listUrls(values).slice(1),
   }

@@ -45,6 +45,8 @@ export interface ClassifiedFile {
   readonly language?: string | undefined
   /** The image that the generator uses for link previews if the front matter names none. */
   readonly previewImage?: string | undefined
+  /** The URL to which the old one redirected. */
+  readonly redirectTo?: string | undefined
   /** The old URL; absent or undefined if it cannot be derived. */
   buildUrl?(permalinkValues: PermalinkValues): string | undefined
   /** Further URLs that led to the post, or may have, depending on how the site was built. */

@@ -167,6 +167,27 @@ describe('profiles of a static site', () => {
   })
 })
 
+test("Jekyll's redirect_to leads old URLs to a post, or elsewhere through the table", async () => {
+  await load({
+    '_config.yml': 'permalink: /:title/',
+    '_posts/2020-01-02-pond.md': post(''),
+    '_posts/2020-01-03-guest.md': post('redirect_to: https://a.test/guest'),
+    'lake.md': '---\npermalink: /lake/\nredirect_to: /pond/\n---\n',
+    'shop.html': '---\nredirect_to: [https://a.test/shop]\nredirect_from: /buy/\n---\n',
+    'plan.md': '---\npublished: false\nredirect_to: https://a.test/secret\n---\n',
+  })
+  expect((await pond()).aliases).toContain('lake')
+  expect(await postAt(blog, 'guest')).toMatchObject({
+    aliases: [],
+    body: expect.stringContaining('a.test/guest'),
+  })
+  expect((await blog.redirects.list()).map(({ from, to }) => `${from} ${to}`).sort()).toEqual([
+    '/buy https://a.test/shop',
+    '/guest https://a.test/guest',
+    '/shop https://a.test/shop',
+  ])
+})
+
 describe('WordPress', () => {
   const wxr = (meta: Record<string, string>, more = ''): string =>
     `<rss xmlns:wp="http://wordpress.org/export/1.2/"><channel><title>Harbour</title><link>https://old.test</link>
@@ -224,6 +245,48 @@ describe('WordPress', () => {
     )
     await load({ 'a.xml': wxr({}, terms.join('')) }, 'a.xml')
     expect(await names()).toEqual(['Parks & Gardens', 'Mia Roy, MPH'])
+  })
+
+  test("a database gives the Redirection plugin's rules", async () => {
+    const posts = [
+      ['pond', 'publish'],
+      ['plan', 'draft'],
+    ].map(([name = '', status = ''], at) => ({
+      ID: at + 1,
+      post_type: 'post',
+      post_status: status,
+      post_name: name,
+      post_date: '2020-02-03 00:00:00',
+    }))
+    const rule = (url: string, to: string, more = {}) => ({
+      url,
+      action_data: to,
+      action_code: 301,
+      regex: 0,
+      match_type: 'url',
+      status: 'enabled',
+      ...more,
+    })
+    const dump = [
+      '-- MySQL dump 10.13',
+      table('wp_posts', ...posts),
+      table('wp_options', { option_name: 'permalink_structure', option_value: '/%postname%/' }),
+      table(
+        'wp_redirection_items',
+        rule('/lake/', '/pond/'),
+        rule('^/shop/(.*)', 'https://a.test/$1', { regex: 1, action_code: 302 }),
+        rule('/soon', '/plan/'),
+        rule('/off', '/pond/', { status: 'disabled' }),
+        rule('/me', '/pond/', { match_type: 'login' }),
+      ),
+    ]
+    expect(
+      (await load({ 'a.sql': dump.join('\n') }, 'a.sql')).match(/(?<=not imported: )\S+/g),
+    ).toEqual(['/soon', '/me'])
+    expect((await pond()).aliases).toEqual(['?p=1', 'lake', 'pond'])
+    expect(await blog.redirects.list()).toMatchObject([
+      { from: '/shop/*', to: 'https://a.test/*', status: 302 },
+    ])
   })
 
   test('a database gives the bios of authors, but not of other users', async () => {
