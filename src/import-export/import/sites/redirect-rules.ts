@@ -54,10 +54,12 @@ export function parseRegexRule(origin: string, [regex, to, status]: WrittenRule)
   const plain = regex
     .replace(/\\([/.-])/g, '$1')
     .replace(/^\^|(?:\/\?)?\$?$/g, '')
-    .replace(/\/\.[*+]$/, '/(.*)')
+    .replace(/\/\.[*+]$|\/\(\.[*+]\?\)$|\(\/\.\*\)\?$/, '/(.*)')
+  // In `^/old(/.*)?$`, the slash is part of the capture.
+  const target = regex.includes('(/.*)') ? to.replace(/(?<!\/)\$1$/, '/$&') : to
   const isComplex = /[\\^$*+[\]|)}]/.test(plain.replace(/\/\(\.[*+]\)\/?$/, ''))
   const text = parseRule(origin, [regex, to]).text
-  return { ...parseRule(origin, [plain, to, status, isComplex]), text }
+  return { ...parseRule(origin, [plain, target, status, isComplex]), text }
 }
 
 export const unreadableRules = (origin: string): RedirectRule => ({

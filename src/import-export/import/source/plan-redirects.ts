@@ -52,13 +52,13 @@ export function planRedirects<P extends Post>(
     const problem = rule.problem ?? findScopeProblem(local, site)
     // Hosts apply the first rule that matches.
     if (problem === undefined) first.getOrInsert(from, { ...rule, from, to })
-    return { ...rule, from, to, problem }
+    return { ...rule, from, to, problem, isIndex: rule.from.endsWith('/index.html') }
   })
   const findRule = (id: string) => (findPost(id)?.status === 'published' ? null : first.get(id))
   const table = new Map<string, Redirect>()
 
   /** @returns why the rule is not imported. */
-  const apply = (rule: RedirectRule): string | undefined => {
+  const apply = (rule: (typeof located)[number]): string | undefined => {
     const { from, to, status } = rule
     if (redirectId(first.get(from)?.to ?? '') !== redirectId(to))
       return 'an earlier rule has the same path'
@@ -78,12 +78,18 @@ export function planRedirects<P extends Post>(
     const target = later?.length === 0 ? moveTarget(to, old) : leaveOldPath(to, site)
     if (target === undefined) return "the old site's host is unknown: import again with --old-site"
     if (later === undefined && !to.endsWith('*')) return 'it leads into a loop'
-    const isFile = [path, extractPath(to)].some((each) => /\.\w+$/.test(each))
-    const isPrefix = rule.includesChildren === true && !post && !isFile && !/[?#]/.test(to)
-    const [rest, end] = isPrefix ? ['/*', target.replace(/\/?$/, '/*')] : ['', target]
+    // `/rss` must not lose its built-in redirect to a path that nothing answers.
+    const isKnown =
+      post || later?.length || !target.startsWith('/') || findListing(toAlias(target), old)
+    if (!isKnown && toAlias(target) !== '' && findListing(inner, old) && !from.endsWith('*'))
+      return 'its target was not imported, and this blog redirects the path itself'
+    const isFile = rule.isIndex || [path, extractPath(to)].some((each) => /\.\w+$/.test(each))
+    const isPrefix = rule.includesChildren === true && !post && !isFile && !/[?#]/.test(target)
+    const ends = rule.isIndex ? ['', '/index.html'] : [isPrefix ? '/*' : '']
+    const moved = { to: isPrefix ? target.replace(/\/?$/, '/*') : target, status }
     // This blog may or may not stay under the old path.
-    for (const each of [inner, path])
-      table.getOrInsert(each, { from: `/${each}${rest}`, to: end, status })
+    for (const each of ends.flatMap((end) => [inner + end, path + end]))
+      table.getOrInsert(each, { from: `/${each}`, ...moved })
     return undefined
   }
 
@@ -97,7 +103,7 @@ export function planRedirects<P extends Post>(
 }
 
 function findScopeProblem(from: string | undefined, { basePath }: OldSiteUrl): string | undefined {
-  if (from === undefined) return 'it applies to another host'
+  if (from === undefined) return 'it applies to another host, unless --old-site names it'
   const path = toAlias(from).replace(/\/?\*$/, '')
   return path === '' || path === basePath
     ? 'it applies to the home page or the whole site'

@@ -312,6 +312,7 @@ describe('old URLs', () => {
     ['_redirects', '/diary /now\n/now /posts/log#end 307', '/now', '302 /posts/log#end'],
     ['_redirects', '/diary/* /posts/:splat', '/diary/log', '301 /posts/log'],
     ['_redirects', '/diary/* /posts/log/', '/diary/any', '301 /posts/log'],
+    ['_redirects', '/%C3%A9%20a/index.html / 302', '/%C3%A9%20a/index.html', '302 /'],
     ['_redirects', '/diary /categories/', '/diary', '301 /tags'],
     ['_redirects', '/a https://shop.example/posts/log', '/a', '301 https://shop.example/posts/log'],
     ['.htaccess', 'Redirect /diary /posts/log/', '/diary', '302 /posts/log'],
