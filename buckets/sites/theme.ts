@@ -117,3 +117,6 @@ export function sortByIdOrder<T>(
   }
   return [...all].sort((a, b) => rank(a) - rank(b))
 }
+
+/** What setup gives a blog whose theme was never written. */
+export const newBlogTheme: ThemeSettings = { home: 'front' }

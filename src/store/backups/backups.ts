@@ -86,7 +86,13 @@ import {
   diffSubscriber,
   diffWorkingCopy,
 } from './find-differences.ts'
-import { canAdoptTimeZone, hasNoPublishedPost, planSettings } from './imported-settings.ts'
+import {
+  adopt,
+  canAdoptTimeZone,
+  hasNoPublishedPost,
+  listAdoptable,
+  planSettings,
+} from './imported-settings.ts'
 import { undoImportSteps, type UndoOptions } from './undo-steps.ts'
 
 export interface BackupOptions extends UndoOptions {
@@ -141,6 +147,10 @@ export function openBackups(options: BackupOptions): Backups {
     hasNoPublishedPost: () => hasNoPublishedPost(options),
 
     canAdoptTimeZone: () => canAdoptTimeZone(options),
+
+    listAdoptable: () => listAdoptable(options),
+
+    adopt: (...values) => adopt(options, ...values),
 
     planSettings: async (record) => planSettings(options, parse(siteBucket, record)),
 

@@ -2,13 +2,23 @@
 
 import { adminListField, posts, statusIndexPrefix } from '../../../buckets/posts/bucket.ts'
 import { sites, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import { newBlogTheme } from '../../../buckets/sites/theme.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
-import type { SettingsPlan } from '../blog/backup-operations.ts'
+import type { AdoptedName, RecordImportSteps, SettingsPlan } from '../blog/backup-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { isProvisional, overrideProvisional } from '../site/provisional-settings.ts'
-import { defaultSettings, listChangedSettings, mergeSettings, settingsKey } from '../site/sites.ts'
+import { isProvisional, isUnset, overrideProvisional } from '../site/provisional-settings.ts'
+import { checkSettings } from '../site/site-input.ts'
+import {
+  defaultSettings,
+  listChangedSettings,
+  mergeSettings,
+  settingsKey,
+  type StoredSite,
+} from '../site/sites.ts'
 
 type Options = StoreCore & { readonly source: PostSource }
 
@@ -38,6 +48,35 @@ const readStored = async ({ objects }: Options): Promise<SiteValue> =>
 export async function canAdoptTimeZone(options: Options): Promise<boolean> {
   const { timeZone } = await readStored(options)
   return isProvisional('timeZone', timeZone) && hasNoPublishedPost(options)
+}
+
+/** See `Backups.listAdoptable`. */
+export async function listAdoptable(options: Options): Promise<readonly AdoptedName[]> {
+  const { look, ...stored } = await readStored(options)
+  // The theme's keys are written separately, so one may be chosen while the logo is not.
+  const logo = look?.parts ? (look.parts.keys['logo'] ?? look.parts.whole) : look
+  const names = (['title', 'tagline', 'menu', 'logo'] as const).filter((name) =>
+    name === 'logo' ? isProvisional('look', logo) : isProvisional(name, stored[name]),
+  )
+  return names.length > 0 && (await hasNoPublishedPost(options)) ? names : []
+}
+
+/** See `Backups.adopt`. */
+export async function adopt(
+  options: Options & { readonly settings: StoredSite },
+  name: AdoptedName,
+  wanted: unknown,
+  recordSteps: RecordImportSteps,
+): Promise<void> {
+  const stored = await readStored(options)
+  const nowMs = options.clock.nowMs()
+  const key = name === 'logo' ? 'look' : name
+  // Setup gives its default only to a theme that was never written.
+  const look = isUnset(stored.look) ? newBlogTheme : stored.look?.value
+  const change = { [key]: name === 'logo' ? { ...look, logo: wanted } : wanted }
+  const clock = nextClock(nowMs, [stored[key]?.clock ?? 0])
+  const register = { value: checkSettings(change, nowMs)[key], clock, by: systemActors.importer }
+  await options.settings.restore({ schema: 1, isPartial: true, [key]: register }, recordSteps)
 }
 
 export async function planSettings(options: Options, exported: SiteValue): Promise<SettingsPlan> {

@@ -154,6 +154,11 @@ const cards = new Map(
   }),
 )
 
+const reportedCards = new Map([
+  ['button', 'button cards, which are now links'],
+  ['signup', 'skipped: the forms of sign-up cards'],
+])
+
 /** Cards whose content is kept verbatim. */
 const verbatimCard = /^(?:markdown|card-markdown|html)$/
 
@@ -175,6 +180,9 @@ export function readCard(name: string, payload: unknown, notes: Note[]): readonl
     return text.trim() === '' ? [] : [{ kind: name === 'html' ? 'raw html' : 'markdown', text }]
   }
   let html = cards.get(name)?.(field, asObject(payload))
+  const lost = reportedCards.get(name)
+  if (lost !== undefined)
+    notes.push({ kind: lost, text: field('buttonText').slice(0, 200) || name })
   if (html === undefined) {
     const text = `only the text of the "${name.slice(0, 40)}" card was kept`
     notes.push({ kind: 'unknown cards converted to plain text', text })

@@ -161,3 +161,6 @@ function flagDuplicates(files: readonly SourceFile[]): readonly SourceFile[] {
     return duplicateOf === undefined ? file : { path: file.path, problem, duplicateOf }
   })
 }
+
+/** An export from Ghost's admin, or from `ghost backup`. */
+export const ghostName: RegExp = /(?:\.ghost\.|(?:^|\/)content-from-v\d)[^/]*\.json$/i

@@ -1,5 +1,6 @@
 /** `/admin/setup?token=`: creates the first account of a new blog and sets its title. */
 
+import { newBlogTheme } from '../../../../../buckets/sites/theme.ts'
 import type { Context } from 'hono'
 
 import { InvalidInputError } from '../../../../common/errors.ts'
@@ -264,7 +265,7 @@ async function saveDefaults(web: AppContext, { language, zone }: SetupValues): P
   const timeZone = keepsZone ? undefined : zoneName(zone)
   // These defaults lose to any stored value, even one that is unreachable now.
   await blog.changeSettings(
-    { look: { home: 'front' }, ...(timeZone === undefined ? {} : { timeZone }) },
+    { look: newBlogTheme, ...(timeZone === undefined ? {} : { timeZone }) },
     systemActors.setUp,
     { isGuess: true },
   )
