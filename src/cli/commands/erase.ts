@@ -196,6 +196,7 @@ const names: Readonly<Record<keyof ErasureCounts, string>> = {
   comments: 'comment',
   files: 'file',
   accounts: 'account',
+  profiles: 'author profile',
   subscriptions: 'subscription',
 }
 

@@ -72,6 +72,15 @@ export const faults = {
   notTheme: 'the file is not a Ringpost theme: "ringpost": "theme" is missing',
   themeJson: 'the file is not a valid theme: {why}',
 
+  tableFull: 'the list is full ({size} bytes); remove some entries first',
+  profilesDiffer:
+    'both names have a profile, and they differ; clear the differing fields of one first',
+  noUser: 'there is no user "{name}"',
+  redirectFrom:
+    '{path} cannot redirect; use a path such as /old or /old/* that has no query and is not built in',
+  redirectTo: '{path} must lead to a path or an http(s) URL, which can end in /* only if both do',
+  redirectLoop: '{path} would lead into a loop, or through too many redirects',
+
   siteName: 'use only letters, digits, dots, hyphens and underscores (at most {count})',
   siteAddress: 'must be a URL without a path, such as {example}',
   siteTaken: 'the site "{name}" already uses {host}',

@@ -54,7 +54,8 @@ export interface PostEraserOptions extends StoreCore, Lists {
   readonly erasedPosts: ErasedPosts
   /** Resolves when this server has derived what it wrote. */
   readonly settle: () => Promise<void>
-  readonly settingsText: () => Promise<string>
+  /** Includes the profiles, except those of the accounts. */
+  readonly settingsText: (accounts: readonly string[]) => Promise<string>
 }
 
 /** Where data from the posts is stored, other than under keys that begin with their ids. */
@@ -122,9 +123,15 @@ export async function findOrphanedFiles(
   options: PostEraserOptions,
   references: readonly string[],
   ids: readonly string[],
+  accounts: readonly string[] = [],
 ): Promise<readonly string[]> {
   if (references.length === 0) return []
-  return findUnreferencedFiles(options, references, isAmong(ids), await options.settingsText())
+  return findUnreferencedFiles(
+    options,
+    references,
+    isAmong(ids),
+    await options.settingsText(accounts),
+  )
 }
 
 /** Lists a post's unerased comments using only the indexes, because there may be 100,000. */

@@ -2,8 +2,11 @@ import { describe, expect, test } from 'vitest'
 
 import { UnseenRetractionError } from '../../../src/common/errors.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { limits } from '../../../src/common/limits.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
+import { patientClock } from '../../support/patient-clock.ts'
 import { addAccount } from '../../support/test-app.ts'
 
 const by = 'ed'
@@ -81,4 +84,67 @@ test.for([
   const error = await profiles.change([[ana, change]], { by: user, role }).catch(String)
   expect(error === undefined).toBe(isAllowed)
   expect(profiles.get(ana)).toEqual({ ...before, ...(isAllowed && change) })
+})
+
+describe('a renamed profile', () => {
+  test.for([
+    ['an edit and a cleared field', { description: 'New', image: '', account: 'ana' }],
+    ['an erasure', { description: '', image: '', account: '' }],
+  ] as const)('receives %s from the other side of a partition', async ([, expected]) => {
+    const { a, b, heal } = await partitionedBlogs()
+    await withAna(a)
+    await heal()
+    await a.profiles.move(ana, 'author/anna', by)
+    if (expected.account === '') await b.profiles.erase((account) => account === 'ana')
+    else await b.profiles.change([[ana, { description: 'New', image: '' }]], { by })
+    await heal()
+    await a.profiles.load(true)
+    expect(a.profiles.get('author/anna')).toMatchObject(expected)
+  })
+
+  test('receives a form from before the rename, and frees its old name', async () => {
+    const { profiles } = await withAna(await blogOn(memoryRiak()))
+    const seen = profiles.version(ana)
+    await profiles.move(ana, 'author/anna', by)
+    await profiles.change([[ana, { description: 'New' }]], { by, seen })
+    await profiles.change([[ana, { description: 'Somebody else' }]], { by })
+    expect(profiles.get('author/anna')).toMatchObject({ description: 'New', image: '/a.png' })
+    expect(profiles.get(ana)).toMatchObject({ description: 'Somebody else', image: '' })
+    expect(profiles.linkedTo('ana')).toEqual(['author/anna'])
+  })
+})
+
+test('a full table accepts rules after a removal, and drops only old removals', async () => {
+  overrideLimits({ siteTableBytesMax: 700 })
+  let nowMs = Date.parse('2026-03-10')
+  const clock = { ...patientClock(), nowMs: () => nowMs }
+  const riak = memoryRiak(clock)
+  const [{ redirects }, idle] = [await blogOn(riak, { clock }), await blogOn(riak, { clock })]
+  const add = (n: number) => redirects.set([rule(`/${n}`)], { by })
+  for (const n of [0, 1, 2]) await add(n)
+  await idle.redirects.list()
+  await expect(add(3)).rejects.toThrow('the list is full')
+  let next = 3
+  const churn = async (): Promise<void> => {
+    for (; next < 20; next++) {
+      await redirects.remove(`/${next - 1}`, by)
+      await add(next)
+    }
+  }
+  await expect(churn()).rejects.toThrow('the list is full')
+  expect(next).toBeGreaterThan(4)
+  nowMs += limits.siteTableRemovalMs + 1_000
+  await add(next)
+  const expected = [rule('/0'), rule('/1'), rule(`/${next}`)]
+  expect(await idle.redirects.list()).toEqual(expected)
+})
+
+test('rules are stored without the base path, and can be sent back as listed', async () => {
+  const { redirects } = await blogOn(memoryRiak(), { url: 'https://blog.example/blog' })
+  const rules = [rule('/blog/a%2520b', 'http://blog.example/blog/posts/b'), rule('/c%3F', '/c%3F')]
+  await redirects.set(rules, { by })
+  await redirects.set(await redirects.list(), { by })
+  expect(await redirects.list()).toEqual([rule('/a%2520b', '/posts/b'), rule('/c%3F', '/c%3F')])
+  await expect(redirects.set([rule('/d', '/blog/d')], { by })).rejects.toThrow('loop')
+  await expect(redirects.set([rule('/blog/*')], { by })).rejects.toThrow('cannot')
 })

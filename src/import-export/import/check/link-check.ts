@@ -1,6 +1,6 @@
 /** Collects the local links of imported posts, and resolves them once all posts are known. */
 
-import { followRedirects, redirectId, type Redirect } from '../../../../buckets/sites/redirects.ts'
+import { followRedirects, toRulePath, type Redirect } from '../../../../buckets/sites/redirects.ts'
 import { authorKeys } from '../../../../buckets/names.ts'
 import { resolveLegacyPath } from '../../../../buckets/sites/listing-paths.ts'
 import { isBlogPath } from '../../../common/blog/base-path.ts'
@@ -83,7 +83,7 @@ export class LinkCheck {
   }
 
   addRedirects(rules: readonly Redirect[]): void {
-    for (const rule of rules) this.#rules.set(redirectId(rule.from), rule)
+    for (const rule of rules) this.#rules.set(toRulePath(rule.from), rule)
   }
 
   /** @param post - includes the notes from its conversion, which may have reported a link already. */

@@ -3,7 +3,7 @@
 import { isSameJson } from '../../../../buckets/canonical-json.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { authorPath } from '../../../../buckets/sites/listing-paths.ts'
-import type { Redirect } from '../../../../buckets/sites/redirects.ts'
+import type { Redirect, RedirectEntry } from '../../../../buckets/sites/redirects.ts'
 import { profileId, type Profile, type ProfileName } from '../../../../buckets/sites/profiles.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
@@ -67,9 +67,9 @@ export class SourceTables {
         lost.set(from, describeError(error)),
       ),
     )
-    for (const [from, { fits }] of planned)
+    for (const { entry, fits } of planned.values())
       if (fits) this.#tally.counts.rules++
-      else lost.set(from, full)
+      else lost.set((entry as RedirectEntry).target.value?.from ?? '', full)
     for (const [from, text] of lost) this.#tally.noted(from, { kind: lostUrls.rules, text })
   }
 

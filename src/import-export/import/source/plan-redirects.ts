@@ -6,7 +6,7 @@
  *     the rest                                      ──▶  the report
  */
 
-import { followRedirects, redirectId, type Redirect } from '../../../../buckets/sites/redirects.ts'
+import { followRedirects, toRulePath, type Redirect } from '../../../../buckets/sites/redirects.ts'
 import type { RedirectRule } from '../sites/redirect-rules.ts'
 import {
   stripLinkPrefix,
@@ -47,7 +47,7 @@ export function planRedirects<P extends Post>(
   const first = new Map<string, Redirect>()
   const located = rules.map((rule) => {
     const local = stripOrigin(rule.from, { ...site, basePath: '' })
-    const from = redirectId(toAlias(local ?? ''))
+    const from = toRulePath(toAlias(local ?? ''))
     const to = toOwnPath(rule.to, site) ?? withScheme(rule.to)
     const problem = rule.problem ?? findScopeProblem(local, site)
     // Hosts apply the first rule that matches.
@@ -60,7 +60,7 @@ export function planRedirects<P extends Post>(
   /** @returns why the rule is not imported. */
   const apply = (rule: (typeof located)[number]): string | undefined => {
     const { from, to, status } = rule
-    if (redirectId(first.get(from)?.to ?? '') !== redirectId(to))
+    if (toRulePath(first.get(from)?.to ?? '') !== toRulePath(to))
       return 'an earlier rule has the same path'
     const later = to.startsWith('/') ? followRedirects(findRule, to.replace(/[?#].*/s, '')) : []
     const hops = [rule, ...(later ?? [])]

@@ -39,6 +39,7 @@ const counts = z
     comments: count,
     files: count.describe('Files that are not used elsewhere.'),
     accounts: count,
+    profiles: count.describe('Linked author profiles. Omitted if there are none.').exactOptional(),
     subscriptions: count
       .describe('Email subscriptions. Omitted if there are none.')
       .exactOptional(),

@@ -83,7 +83,9 @@ export function routeResizedImages(app: Hono<Env>, web: Deps): void {
   /** @param originalPath - the path of the uploaded image. */
   const serve = async (c: Context<Env>, originalPath: string, width: number): Promise<Response> => {
     const mediaId = parseMediaId(originalPath)
-    if (mediaId === undefined || !isImageWidth(width)) throw new WebError('BLOG_NOT_FOUND')
+    // `/media/2020/tides.jpg` may be an old URL.
+    if (mediaId === undefined) return c.notFound()
+    if (!isImageWidth(width)) throw new WebError('BLOG_NOT_FOUND')
     const format = c.req.query('format') === 'jpeg' ? 'jpeg' : undefined
     const tag = `${mediaId}-w${width}${format ?? ''}`
     const headers = immutableHeaders(tag)

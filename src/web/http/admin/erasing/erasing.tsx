@@ -87,6 +87,7 @@ const names = [
   'drafts',
   'comments',
   'files',
+  'profiles',
   'subscriptions',
 ] as const
 

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { redirectId, type Redirect } from '../../../../../buckets/sites/redirects.ts'
+import { toRulePath, type Redirect } from '../../../../../buckets/sites/redirects.ts'
 import { isSameData } from '../../../../common/encoding/json.ts'
 import {
   ignoreStoreError,
@@ -160,7 +160,7 @@ async function saveRules({ web, form, signedIn, locale }: AdminFormContext): Pro
   const byId = new Map<string, Redirect>()
   for (const [line, rule] of parseRules(form.get('rules') ?? '')) {
     if (rule === undefined) reject(line, messages.format)
-    const first = byId.getOrInsert(redirectId(rule.from), rule)
+    const first = byId.getOrInsert(toRulePath(rule.from), rule)
     if (!isSameData(first, { ...rule, from: first.from })) reject(line, messages.repeated)
     lines.set(rule, line)
   }
