@@ -210,7 +210,7 @@ class ExportRun {
   }
 
   async addPostFile(folder: string, post: ExportedPost): Promise<void> {
-    this.#link(joinPostText(post))
+    this.#link(`${joinPostText(post)} ${post.socialImage ?? ''}`)
     const text = await withoutMediaPrefixes(this.#request.blog.media, { body: post.body })
     await this.add(`${folder}/index.md`, encodeLines([formatPostFile({ ...post, ...text })]))
   }

@@ -2,7 +2,7 @@
  * Converts a post to and from Markdown with Hugo and Jekyll front matter. Media links point to the exported files.
  *
  *     ---
- *     title: …                  date, lastmod, slug, draft, type, data, author, tags, summary, aliases, relations
+ *     title: …                  date, lastmod, slug, draft, type, data, author or authors, tags, summary, aliases, relations
  *     ringpost:                 id and revision of the post
  *       workingCopy: …                 the version of a draft's working copy, if the file has its text
  *       conflicts: [{field, hidden}]   conflicting texts that readers do not see
@@ -20,6 +20,8 @@ import {
   mapOptionalFields,
   type OptionalFields,
 } from '../../../buckets/posts/fields/optional-fields.ts'
+import { editByline, listBylineNames } from '../../../buckets/bylines.ts'
+import { unquoteByline } from '../../../buckets/names.ts'
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import { mediaUrlStartPattern } from '../../../buckets/media/urls.ts'
 import {
@@ -52,6 +54,10 @@ const mediaPrefix = '../../media/'
 const linkToMedia = mediaUrlStartPattern('/')
 const linkFromFile = mediaUrlStartPattern('\\.\\./\\.\\./')
 
+/** The patterns match a URL only after a delimiter. */
+const relink = (url: string, from: RegExp, to: string): string =>
+  ` ${url}`.replace(from, to).slice(1)
+
 export function formatPostFile(post: ExportedPost): string {
   const { title, body, slug, status, kind, type, publishedAt, ...rest } = pickEditableFields(post)
   const { data, author, tags: _keys, tagNames: tags, aliases, relations, ...others } = rest
@@ -64,9 +70,14 @@ export function formatPostFile(post: ExportedPost): string {
     ...(status === 'published' ? {} : { draft: true }),
     ...(kind === 'page' ? { type: 'page' } : type === '' ? {} : { type }),
     ...(Object.keys(data).length === 0 ? {} : { data }),
-    ...(author === '' ? {} : { author }),
+    ...(unquoteByline(author) === author
+      ? author && { author }
+      : { authors: listBylineNames(author) }),
     ...(tags.length === 0 ? {} : { tags }),
     ...Object.fromEntries(Object.entries(others).filter(([, value]) => Boolean(value))),
+    ...(others.socialImage && {
+      socialImage: relink(others.socialImage, linkToMedia, mediaPrefix),
+    }),
     ...(aliases.length === 0 ? {} : { aliases: aliases.map((alias) => `/${alias}`) }),
     ...(relations.length === 0 ? {} : { relations: relations.map(formatRelation) }),
     ringpost: {
@@ -104,6 +115,7 @@ const frontMatterSchema = z.looseObject({
   type: z.string().optional(),
   data: postDataSchema.optional(),
   author: z.string().optional(),
+  authors: stringList.optional(),
   tags: stringList.optional(),
   summary: z.string().optional(),
   aliases: stringList.optional(),
@@ -144,6 +156,9 @@ export function parsePostFile(text: string): ParsedPostFile | string {
     ...frontMatter
   } = parsed.data
   const body = text.replace(/\r\n?/g, '\n').slice(match[0].length).replace(/^\n/, '')
+  const { authors, socialImage = '' } = frontMatter
+  const author = authors === undefined ? (frontMatter.author ?? '') : editByline('', authors)
+  if (author === undefined) return 'its front matter: authors: too long, or not a list of names'
   const fields: ParsedPostFile['fields'] = {
     title,
     publishedAt: date,
@@ -152,7 +167,7 @@ export function parsePostFile(text: string): ParsedPostFile | string {
     kind: type === 'page' ? 'page' : 'post',
     type: type === 'page' || type === 'post' ? '' : type,
     data: frontMatter.data ?? {},
-    author: frontMatter.author ?? '',
+    author,
     tags: frontMatter.tags ?? [],
     summary: frontMatter.summary ?? '',
     aliases: (frontMatter.aliases ?? []).map((alias) => alias.replace(/^\/+/, '')),
@@ -160,6 +175,7 @@ export function parsePostFile(text: string): ParsedPostFile | string {
     ...(mapOptionalFields((field, name) =>
       field.kind === 'flag' ? frontMatter[name] === 'true' : (frontMatter[name] ?? field.default),
     ) as Required<OptionalFields>),
+    socialImage: relink(socialImage, linkFromFile, '/media/'),
     body: body.replace(linkFromFile, '/media/'),
   }
   return { id: ringpost.id, revision: ringpost.revision, workingCopy: ringpost.workingCopy, fields }

@@ -11,7 +11,7 @@ import {
   type Relation,
   type TargetKind,
 } from '../../../../buckets/posts/fields/relations.ts'
-import { tagName } from '../../../../buckets/names.ts'
+import { tagName, unquoteByline } from '../../../../buckets/names.ts'
 import { toBatches } from '../../../common/concurrency/async.ts'
 import type { Blog, PostView } from '../../../store/blog/blog.ts'
 
@@ -293,5 +293,5 @@ function toTargetNode({ url }: GraphSource, to: string, by: PostView): NodeItem 
   const page = `${url}/tags/${encodeURIComponent(name)}`
   if (kind === 'tag') return { id: to, kind, title: tagName(by, name), url: page }
   const isAuthor = kind === 'person' && targetKey(`person:${by.author}`) === to
-  return { id: to, kind, title: isAuthor ? by.author : name.replaceAll('-', ' ') }
+  return { id: to, kind, title: isAuthor ? unquoteByline(by.author) : name.replaceAll('-', ' ') }
 }

@@ -69,7 +69,7 @@ function entryXml(entry: FeedEntry): string {
     `<link rel="replies" type="application/atom+xml" href="${x(entry.url)}/comments.atom"/>`,
     `<published>${isoSeconds(entry.publishedAt)}</published>`,
     `<updated>${isoSeconds(entry.updatedAt)}</updated>`,
-    ...(entry.author === '' ? [] : [person(entry.author)]),
+    ...entry.authors.map((name) => person(name)),
     ...entry.tags.map(({ key, name }) =>
       key === name
         ? `<category term="${x(key)}"/>`

@@ -27,7 +27,7 @@ export function jsonFeed(web: AppContext, feed: Feed): Page {
       language: entry.language,
       date_published: isoSeconds(entry.publishedAt),
       date_modified: isoSeconds(entry.updatedAt),
-      ...(entry.author === '' ? {} : { authors: [{ name: entry.author }] }),
+      ...(entry.authors.length > 0 && { authors: entry.authors.map((name) => ({ name })) }),
       tags: entry.tags.map(({ name }) => name),
       attachments: entry.episode && [
         {

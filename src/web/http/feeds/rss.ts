@@ -14,7 +14,7 @@ function item(entry: FeedEntry): string {
     `<link>${x(entry.url)}</link>`,
     `<guid isPermaLink="false">${x(entry.id)}</guid>`,
     `<pubDate>${rssDate(entry.publishedAt)}</pubDate>`,
-    ...(entry.author === '' ? [] : [`<dc:creator>${x(entry.author)}</dc:creator>`]),
+    ...entry.authors.map((name) => `<dc:creator>${x(name)}</dc:creator>`),
     ...(entry.language === undefined ? [] : [`<dc:language>${x(entry.language)}</dc:language>`]),
     ...entry.tags.map(({ name }) => `<category>${x(name)}</category>`),
     // Feed readers treat it as HTML, so it is escaped twice.

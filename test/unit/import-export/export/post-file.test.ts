@@ -47,3 +47,19 @@ test('an exported post file preserves tag spelling and detects a change of case'
   const tags = ['CI/CD', 'ios']
   expect(changedIn(file.replace('- iOS', '- ios'))).toEqual({ tags, tagNames: tags })
 })
+
+test('an exported post file lists the names of an encoded byline, and accepts edits of them', () => {
+  const shared = { ...post, author: 'Ana, Mia Roy,\\ MPH' }
+  const file = formatPostFile(shared)
+  expect(file).toContain('authors:\n  - Ana\n  - Mia Roy, MPH\n')
+  expect(changedIn(file, shared)).toEqual({})
+  expect(changedIn(file.replace('  - Ana\n', ''), shared)).toEqual({ author: '"Mia Roy, MPH"' })
+  expect(formatPostFile({ ...post, author: 'Ana and Ben' })).toContain('author: Ana and Ben\n')
+})
+
+test('the social image of an exported post file links to the exported file', () => {
+  const shared = { ...post, socialImage: '/media/boat-7v3m9g2qf8t4.jpg' }
+  const file = formatPostFile(shared)
+  expect(file).toContain('socialImage: ../../media/boat-7v3m9g2qf8t4.jpg\n')
+  expect(changedIn(file)).toEqual({ socialImage: shared.socialImage })
+})
