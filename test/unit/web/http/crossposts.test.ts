@@ -51,6 +51,18 @@ describe('a crosspost', () => {
     expect(page.text).toContain('<link rel="canonical" href="https://first.example/roses">')
   })
 
+  test('has the search fields of its original, except where the site has its own text', async () => {
+    const post = await publish('Roses')
+    await save(home, post, { metaTitle: 'Growing roses', socialImage: '/rose.png' })
+    const id = await crosspost('garden', post)
+    const { text } = await garden.read('/posts/roses')
+    expect(text).toContain('<title>Growing roses')
+    expect(text).toContain('property="og:image" content="https://blog.example/rose.png"')
+    await save(garden, id, { title: 'Thorns' })
+    await garden.blog.settle()
+    expect((await garden.read('/posts/roses')).text).toContain('<title>Thorns')
+  })
+
   test('follows its original’s former URL, and its upload under a former path', async () => {
     const upload = { bytes: Buffer.from('x'), name: 'a.pdf', contentType: 'application/pdf' }
     const file = mediaPath((await home.blog.media.put({ ...upload, by: 'ada' })).file)
