@@ -245,7 +245,10 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await ann.getByRole('button', { name: 'Remove tag: snow' }).waitFor()
     await ann.keyboard.type('y,')
     await expect
-      .poll(async () => (await ben.locator('.chips bdi').allTextContents()).sort(), pollOptions)
+      .poll(
+        async () => (await ben.locator('.chip-field:has(#tags) bdi').allTextContents()).sort(),
+        pollOptions,
+      )
       .toEqual(['sky', 'snow'])
   })
 
@@ -272,7 +275,10 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     for (const page of pages) await page.context().setOffline(false)
     for (const page of pages) {
       await expect
-        .poll(async () => (await page.locator('.chips bdi').allTextContents()).sort(), pollOptions)
+        .poll(
+          async () => (await page.locator('.chip-field:has(#tags) bdi').allTextContents()).sort(),
+          pollOptions,
+        )
         .toEqual(['sky', 'snow'])
       expect(await page.inputValue('#title')).toBe('All Together now')
     }

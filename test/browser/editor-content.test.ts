@@ -95,8 +95,11 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
   test.each(modes)('uploads files and covers without taking the focus, in %s', async (mode) => {
     const { page, post, keys } = await edit('One.\n\nTwo.', mode)
     for (const file of [red, blue]) await page.setInputFiles('#settings [type=file]', file)
-    await expectBody(page, '![](blue)\n\nOne.\n\nTwo.')
-    await page.getByRole('button', { name: 'Remove' }).click()
+    const dialog = page.getByRole('dialog', { name: 'Replace image' })
+    await dialog.getByLabel('Alt text').fill('Sea')
+    await keys.press('Enter')
+    await expectBody(page, '![Sea](blue)\n\nOne.\n\nTwo.')
+    await page.getByRole('button', { name: 'Remove', exact: true }).click()
     expect(await readBody(page)).toBe(post.body)
 
     await placeCaretAfter(page, 'One.')

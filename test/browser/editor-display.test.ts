@@ -1,4 +1,4 @@
-/** How the editor displays text, how the caret moves through it, and the tag field. */
+/** How the editor displays text, how the caret moves through it, and the fields of tags and authors. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -15,7 +15,8 @@ const readShown = async (page: Page): Promise<string> =>
   (await page.locator('#body > *').allTextContents()).join('\n')
 const readSelection = (page: Page): Promise<string> =>
   evaluateInEditor(page, 'text.slice(body.selectedRange.from, body.selectedRange.to)')
-const readChips = (page: Page): Promise<string[]> => page.locator('.chips bdi').allTextContents()
+const readChips = (page: Page, id = 'tags'): Promise<string[]> =>
+  page.locator(`.chip-field:has(#${id}) bdi`).allTextContents()
 
 describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
   let browser: Browser
@@ -139,7 +140,7 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     const input = page.getByRole('combobox', { name: 'Tags' })
     await input.press('Backspace')
     await input.pressSequentially('sea,SEA,"salt, fine",boa')
-    expect(await page.locator('#tag-options li').allTextContents()).toEqual(['Boats', 'row boats'])
+    expect(await page.locator('#tags-options li').allTextContents()).toEqual(['Boats', 'row boats'])
     await input.press('ArrowUp')
     expect(await axeViolations(page)).toEqual([])
     await input.press('Enter')
@@ -151,5 +152,34 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
       .poll(async () => (await fixture.readPost(id)).tags.length, { timeout: 20_000 })
       .toBe(3)
     expect((await readChips(page)).sort()).toEqual(['late', 'row boats', 'salt, fine'])
+  })
+
+  test('lists the authors of a new post, and preselects its first tag as the section', async () => {
+    await fixture.post({ title: 'Lawns', author: '"Parks & Gardens"', status: 'published' })
+    const page = await fixture.openTab(browser, 'ann')
+    await page.goto(`${fixture.url}/admin/posts/new`)
+    await page.locator('.chip-field #authors').waitFor()
+    const id = /[0-9A-Z]{26}/.exec(page.url())![0]
+    await page.fill('#title', 'Ferns')
+    await page.locator('#tags').pressSequentially('Wood,Moss,Bark,')
+    expect(await page.inputValue('#section')).toBe('wood')
+    await page.getByRole('button', { name: 'Remove tag: Wood' }).click()
+    expect(await page.locator('#section option').allTextContents()).toEqual([
+      'None',
+      'Moss',
+      'Bark',
+    ])
+
+    const input = page.getByRole('combobox', { name: 'Authors' })
+    await input.press('Backspace')
+    await input.pressSequentially('Mia Roy, MPH\npark')
+    await page.locator('#authors-options').getByText('Parks & Gardens').click()
+    await page.getByText('Search and sharing').click()
+    await page.locator('#metaTitle[placeholder=Ferns]').waitFor()
+    await page.keyboard.press('Control+s')
+    await expect
+      .poll(() => fixture.readPost(id), { timeout: 20_000 })
+      .toMatchObject({ author: 'Mia Roy,\\ MPH, Parks \\& Gardens', section: 'moss' })
+    expect(await readChips(page, 'authors')).toEqual(['Mia Roy, MPH', 'Parks & Gardens'])
   })
 })

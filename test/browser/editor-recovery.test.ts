@@ -241,7 +241,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     expect(await page.locator('#trouble').textContent()).toBe(
       'Not saved. Correct the errors below. Tags',
     )
-    await page.locator('.chips button').click()
+    await page.locator('.chip-field:has(#tags) button').click()
     await waitForErrorBanner(page, '')
     expect(await page.locator('#tags-error').count()).toBe(0)
 

@@ -133,7 +133,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect(await readBody(page)).toBe(
       text.replace('First', 'Very first').replace('Third', 'Third and last'),
     )
-    expect(await page.locator('.chips bdi').allTextContents()).toEqual(['together'])
+    expect(await page.locator('.chip-field:has(#tags) bdi').allTextContents()).toEqual(['together'])
     await page.keyboard.press('Control+s')
     await waitForSaveStatus(page, 'Saved')
     expect((await fixture.readPost(post.id)).body).toBe(await readBody(page))

@@ -83,7 +83,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   test('saves an added tag and keeps the existing ones', async () => {
     const { id } = await fixture.post({ title: 'Tagged', body: text, tags: ['old'] })
     await open(`/admin/posts/${id}`, 'ann')
-    await page.waitForSelector('.tag-field')
+    await page.waitForSelector('.chip-field')
     await page.type('#tags', 'new,')
     await pressWithControl('s')
     await expect

@@ -24,6 +24,9 @@ export const faults = {
   slug: 'must not contain slashes or consecutive dots',
   slugLetters: 'must contain a letter or a digit',
   alias: 'must not contain "." or ".." as a path segment',
+  aliasForm:
+    '{path} cannot redirect: enter only a path, without a domain, query, fragment or wildcard',
+  aliasInUse: '{path} cannot redirect, because this site uses that URL; remove it',
   relationHow: 'add the relation type, as in “cites: {post}”',
   relationTo: 'add the related post, as in “{how}: my-first-post”',
   relationPlace: 'the part number must be a whole number, as in “part of: my-series (2)”',

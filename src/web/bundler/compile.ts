@@ -55,7 +55,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'math',
     'editor-content',
     'editor-dialogs',
-    'tag-field',
+    'chip-field',
     'merging',
     'media',
     'people',

@@ -1,9 +1,10 @@
 /** Finds images in Markdown source. */
 
+import { escapeHtml, oneLine, unescapeHtml } from '../../../common/encoding/text.ts'
 import { findEmbedCard } from '../../../content/markdown/embeds.ts'
 import { codeRanges, isInside } from '../../../content/syntax/markdown-code.ts'
-import { findAttribute } from '../shared/html-attributes.ts'
-import { parseDestination } from '../shared/urls.ts'
+import { findAttribute, readAttribute } from '../shared/html-attributes.ts'
+import { parseDestination, unescapeText } from '../shared/urls.ts'
 import type { TextChange } from '../shared/text-change.ts'
 import type { TextRange } from './body-view.ts'
 
@@ -48,15 +49,48 @@ export function findImages(markdown: string): SourceImage[] {
     .sort((a, b) => a.from - b.from)
 }
 
-/** Keeps the caption. The alt text and sizes go, because the author would not see that they are outdated. */
-export function replaceImage(markdown: string, image: SourceImage, url: string): TextChange {
-  const { from, to, destination } = image
-  if (markdown[from] === '!') return { from, to: destination.to, insert: `![](${url}` }
-  const caption = markdown.slice(from, to).indexOf('<figcaption')
-  if (caption < 0) return { from, to, insert: `![](${url})` }
-  return from + caption < destination.from
-    ? { ...destination, insert: url }
-    : { from, to: from + caption, insert: `<figure><img src="${url}" alt="">` }
+export interface ImageTexts {
+  readonly alt: string
+  readonly caption: string
+}
+
+const captionPattern = /<figcaption\b[^<>]*>([^]*)<\/figcaption>/
+
+/** The caption is plain text. */
+export function readImageTexts(
+  markdown: string,
+  { from, to, destination }: SourceImage,
+): ImageTexts {
+  const source = markdown.slice(from, to)
+  if (source.startsWith('!')) {
+    const read = (text: string): string => unescapeHtml(unescapeText(text))
+    const title = markdown.slice(destination.to, to).trim().slice(1, -2)
+    return { alt: read(markdown.slice(from + 2, destination.from - 2)), caption: read(title) }
+  }
+  const caption = captionPattern.exec(source)?.[1] ?? ''
+  return {
+    alt: readAttribute(/<img\s[^<>]*>/.exec(source)?.[0] ?? '', 'alt'),
+    caption: oneLine(unescapeHtml(caption.replace(/<[^<>]*>/g, ''))),
+  }
+}
+
+/** An unchanged caption keeps its links and formatting. The sizes go, because they belong to the old file. */
+export function replaceImage(
+  markdown: string,
+  image: SourceImage,
+  url: string,
+  { alt, caption }: ImageTexts,
+): TextChange {
+  const { from, to } = image
+  const [html] = (markdown[from] === '<' && captionPattern.exec(markdown.slice(from, to))) || []
+  if (html !== undefined && caption === readImageTexts(markdown, image).caption)
+    return {
+      from,
+      to,
+      insert: `<figure><img src="${url}" alt="${escapeHtml(alt)}">${html}</figure>`,
+    }
+  const title = caption && ` "${caption.replace(/["\\$`]/g, '\\$&')}"`
+  return { from, to, insert: `![${alt.replace(/[[\]\\`$<]/g, '\\$&')}](${url}${title})` }
 }
 
 /** Also removes a link around the image, and its paragraph if nothing else is in it. */

@@ -3,13 +3,14 @@
 import type { SyncState } from '../../../common/collaboration/protocol.ts'
 import { bindActions } from '../editor/actions.ts'
 import { setUpBodyEditor } from '../editor/body-editor.ts'
+import { setUpChipFields } from '../editor/chip-field.ts'
 import { fieldNames, form, readEarlyEdits, readField, reflectFields } from '../editor/form.ts'
 import { modifierLabel } from '../editor/formatting-toolbar.ts'
 import { openBody } from '../editor/modes.ts'
 import { setUpPanels } from '../editor/panels.ts'
 import { setUpPreview } from '../editor/preview.ts'
+import { setUpSectionField } from '../editor/section-field.ts'
 import { Session } from '../editor/session.ts'
-import { setUpTagField } from '../editor/tag-field.ts'
 import { createElement, requireElement } from '../shared/dom.ts'
 
 // The page remains a plain form until the body is open. A form that was rejected before that has no working copy.
@@ -28,7 +29,8 @@ if (session && (await openBody(session.client.body))) {
   bindActions(session)
   setUpPreview(() => session.client.capture())
   setUpPanels()
-  setUpTagField()
+  setUpChipFields()
+  setUpSectionField(() => session.client.fields())
   // Publishing and discarding reload the page. Tab then continues at their notice, and a held Enter does nothing.
   if (document.activeElement === document.body && !form.querySelector('[autofocus], :target'))
     requireElement('#said', HTMLElement).focus({ preventScroll: true })

@@ -5,7 +5,7 @@ export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:|www\.)\
 /** Whether the editor can display an image. A relative URL would resolve against the editor's page. */
 export const hasPreview = (url: string): boolean => /^(?:https?:\/)?\//.test(url)
 
-const unescapeText = (text: string): string => text.replace(/\\([!-/:-@[-`{-~])/g, '$1')
+export const unescapeText = (text: string): string => text.replace(/\\([!-/:-@[-`{-~])/g, '$1')
 
 export const parseDestination = (source: string): string =>
   unescapeText(source.replace(/^<(.*)>$/, '$1'))

@@ -42,6 +42,7 @@ import {
 } from './common/admin-page.tsx'
 import { restrictToDrafts } from './common/contributor.ts'
 import { createLoginLimit } from './common/login-limit.ts'
+import { createMethodCheck } from '../request/method-check.ts'
 import { loginPath } from './common/paths.ts'
 import { sessionToken, requireRole } from './common/signed-in.ts'
 import { createSubscriberCount } from './common/subscriber-count.ts'
@@ -70,13 +71,23 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
   const logins = createLoginLimit(web)
   const identify = createIdentify(web)
   const subscriberCount = createSubscriberCount(web)
+  // Created on first use, when all routes are registered.
+  let methodCheck: GuestContext['allowedMethods'] | undefined
+  const allowedMethods = (path: string) => (methodCheck ??= createMethodCheck(app))(path)
   const route = (
     method: 'get' | 'post',
     path: string,
     handle: (context: GuestContext) => Reply,
   ): void => {
     app[method](path, async (c) =>
-      handle({ web, c, logins, subscriberCount, locale: await negotiateLocale(web, c) }),
+      handle({
+        web,
+        c,
+        logins,
+        subscriberCount,
+        allowedMethods,
+        locale: await negotiateLocale(web, c),
+      }),
     )
   }
   route('get', '/admin/login', showLogin)

@@ -20,6 +20,7 @@ export interface FieldProps {
   readonly label: string
   readonly value?: string
   readonly type?: 'text' | 'password' | 'email' | 'url' | 'datetime-local'
+  readonly placeholder?: string | undefined
   /** Id of the list with suggestions. */
   readonly list?: string
   /** Makes the field read-only. */
@@ -84,6 +85,7 @@ export function Field(props: FieldProps): Child {
         value={value}
         autocomplete={autocomplete}
         list={props.list}
+        placeholder={props.placeholder}
         readonly={props.isFixed === true}
         required={props.isRequired === true}
         {...describedBy(props)}
@@ -96,12 +98,19 @@ export function Field(props: FieldProps): Child {
 }
 
 export function TextArea(
-  props: LabelProps & { readonly value: string; readonly rows?: number },
+  props: LabelProps &
+    Pick<FieldProps, 'placeholder'> & { readonly value: string; readonly rows?: number },
 ): Child {
   const { name, value, rows } = props
   return (
     <Labelled {...props}>
-      <textarea id={name} name={name} rows={rows} {...describedBy(props)}>
+      <textarea
+        id={name}
+        name={name}
+        rows={rows}
+        placeholder={props.placeholder}
+        {...describedBy(props)}
+      >
         {textAreaContent(value)}
       </textarea>
     </Labelled>

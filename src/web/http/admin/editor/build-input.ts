@@ -1,11 +1,14 @@
 /** Converts the editor's form to the fields of a save. */
 
+import { readAuthorField, toOwnByline } from '../../../../../buckets/bylines.ts'
 import { isSameJson } from '../../../../../buckets/canonical-json.ts'
 import { hasRole } from '../../../../common/blog/roles.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { chooseSlug } from '../../../../store/blog/input/draft-slug.ts'
 import { validateCustomFields } from '../../../../store/blog/input/post-data.ts'
+import { checkAuthors } from '../../../../store/blog/input/post-input.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
+import { checkOldUrls } from './old-urls.ts'
 import { listFormDataKeys, readExactData, toPostInput, type PostFormValues } from './post-form.ts'
 import { followScheduledTitle } from './scheduled-slug.ts'
 
@@ -38,15 +41,19 @@ export async function buildInput(
   const data = submitted && { data: Object.fromEntries(own) }
   const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
   // If the saved kind is unknown, leave it unchanged. Only an undated draft may still become a page.
-  const isUnknown = type !== '' && post !== 'new' && post?.isPending !== false
-  const setsKind = !isUnknown || (kind === 'page' && values.exact === '')
+  const isKnown = post === 'new' || post?.isPending === false
+  const setsKind = type === '' || isKnown || (kind === 'page' && values.exact === '')
   return {
-    ...(post === 'new' && { author: signedIn.displayName }),
+    ...(post === 'new' && { author: toOwnByline(signedIn.displayName) }),
     ...input,
+    // Only the saved post tells which of them are new.
+    ...(isKnown && { aliases: await checkOldUrls(context, id, input.aliases ?? [], saved) }),
     ...data,
     ...(setsKind && { kind }),
     ...(post !== undefined && chooseSlug(id, input, saved)),
     ...(saved && (await followScheduledTitle(context, input, saved))),
-    ...(isChosen && { author }),
+    ...(isChosen && {
+      author: author.includes('\n') ? checkAuthors(readAuthorField(author), 'author') : author,
+    }),
   }
 }

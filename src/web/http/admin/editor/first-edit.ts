@@ -6,6 +6,7 @@
  * ancestor already. Next to an unrelated first revision, it is the merge base, and changes nothing.
  */
 
+import { toOwnByline } from '../../../../../buckets/bylines.ts'
 import { defaultFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { isEmptyDraft } from '../../../../../buckets/posts/schema.ts'
 import { InvalidInputError } from '../../../../common/errors.ts'
@@ -59,7 +60,7 @@ export async function createDraftIfEdited(
   isSynced = false,
 ): Promise<PostView | undefined> {
   const { web, signedIn } = context
-  const initial = { ...defaultFields, author: signedIn.displayName }
+  const initial = { ...defaultFields, author: toOwnByline(signedIn.displayName) }
   const { copy, state, isStored } = await web.blog.workingCopies.open(id, initial, getTimeZone(web))
   const isEdited = isStored ? copy.isChanged && copy.owner === signedIn.name : isSynced
   return isEdited ? createDraft(context, id, state) : undefined

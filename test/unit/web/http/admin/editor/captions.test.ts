@@ -4,6 +4,7 @@ import * as Y from 'yjs'
 import {
   findImages,
   removeImage,
+  readImageTexts,
   replaceImage,
 } from '../../../../../../src/web/browser/editor/source-images.ts'
 import { htmlToMarkdown } from '../../../../../../src/import-export/import/html/html-to-markdown.ts'
@@ -222,12 +223,20 @@ test.each([
 })
 
 test.each([
-  [hot, '![](/new.jpg "Hot")'],
-  [figure('<b>Hot</b>'), figure('<b>Hot</b>', '<img src="/new.jpg" alt="">')],
-])('replacing the cover keeps the caption of %s', (source, expected) => {
-  const change = replaceImage(source, findImages(source)[0]!, '/new.jpg')
-  expect(applyChanges(source, [change])).toBe(expected)
-})
+  [hot, '', '![A \\[b\\]](/new.jpg)'],
+  [hot, 'By "Bo"', '![A \\[b\\]](/new.jpg "By \\"Bo\\"")'],
+  [figure('<b>Hot</b>'), 'Hot', figure('<b>Hot</b>', '<img src="/new.jpg" alt="A [b]">')],
+  [figure('<b>Hot</b>'), 'Cold', '![A \\[b\\]](/new.jpg "Cold")'],
+])(
+  'replacing the cover %s offers its caption, and writes the caption %j',
+  (source, caption, expected) => {
+    const image = findImages(source)[0]!
+    expect(readImageTexts(source, image).caption).toBe('Hot')
+    const texts = { alt: 'A [b]', caption }
+    expect(applyChanges(source, [replaceImage(source, image, '/new.jpg', texts)])).toBe(expected)
+    expect(readImageTexts(expected, findImages(expected)[0]!)).toEqual(texts)
+  },
+)
 
 test('an imported gallery opens with the formatting of its captions', () => {
   const html = `<figure class="wp-block-gallery">${figure('a')}${figure('<b>b</b>')}</figure>`
