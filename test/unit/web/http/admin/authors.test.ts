@@ -78,6 +78,15 @@ test.each([' ', '!!', 'x'.repeat(201)])('the author name "%s" is rejected', asyn
   expect(await listAuthors()).toEqual(['Ana 2', 'Ben 1'])
 })
 
+test('a merge of authors with different descriptions is rejected on its form', async () => {
+  await setProfile({ description: 'Bakes.' })
+  await blog.profiles.change([['author/ben', { description: 'Sails.' }]], { by: 'ed' })
+  const response = await ann.post(listPath, { author: 'ana', rename: 'Ben', merge: 'Ben' })
+  expect(response.status).toBe(422)
+  expect(await response.text()).toMatch(/id="rename-error">[^<]*profile/i)
+  expect(await listAuthors()).toEqual(['Ana 2', 'Ben 1'])
+})
+
 test('a profile is saved and shown again, and its image counts as used', async () => {
   const bytes = Buffer.from('GIF89a\x01\0\x01\0\0\0\0;')
   const { file } = await blog.media.put({
