@@ -38,6 +38,7 @@ import {
   differenceKinds,
   formatNote,
   formatNotes,
+  movedKind,
 } from '../../import-export/import/import-report.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 import { limits } from '../../common/limits.ts'
@@ -199,7 +200,7 @@ function showImportProgress(
     failed: (origin, reason) => printLine(`failed: ${origin}: ${reason}`),
     // Notes are summarised at the end, because there may be very many.
     noted: (origin, note) => {
-      if (isVerbose) printLine(formatNote(origin, note))
+      if (isVerbose || note.kind === movedKind) printLine(formatNote(origin, note))
     },
     done: ({ created, updated, unchanged, failed }) => {
       lastProgressMs = clock.monotonicMs()

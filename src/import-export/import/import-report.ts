@@ -1,7 +1,12 @@
 /** Formats the notes of an import: losses first, identical findings once, and no longer than a screen. */
 
 import type { ImportReport } from './run/import-run.ts'
-import { conflictKind, differenceKinds, visibilityKinds } from './run/difference-notes.ts'
+import {
+  conflictKind,
+  differenceKinds,
+  movedKind,
+  visibilityKinds,
+} from './run/difference-notes.ts'
 import { skipReasons } from './sites/site.ts'
 import { lostUrls, missingFiles } from './source/import-source.ts'
 import {
@@ -17,7 +22,7 @@ import { truncate } from './text/plain-text.ts'
 import { compareText, oneLine } from '../../common/encoding/text.ts'
 import { limits } from '../../common/limits.ts'
 
-export { differenceKinds } from './run/difference-notes.ts'
+export { differenceKinds, movedKind } from './run/difference-notes.ts'
 export { CountedNotes } from './text/notes.ts'
 
 /** The command adds up to 7 lines of totals. Only the counts of very many kinds exceed this limit. */
@@ -37,12 +42,13 @@ const losses: readonly string[] = [
   [conflictKind],
   differenceKinds,
 ].flatMap((kinds) => Object.values<string>(kinds))
-/** Themes and repository files, which a site has by the dozen. */
-const countedOnly = new Set(
-  [skipReasons.outside, skipReasons.layouts, skipReasons.noFrontMatter].map(
+/** Themes and repository files, which a site has by the dozen. Each moved file is printed when it is found. */
+const countedOnly = new Set([
+  movedKind,
+  ...[skipReasons.outside, skipReasons.layouts, skipReasons.noFrontMatter].map(
     (reason) => `skipped: ${reason}`,
   ),
-)
+])
 
 function rank({ kind }: CountedKind): number {
   if (losses.includes(kind)) return losses.indexOf(kind)
@@ -106,7 +112,9 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
     lines.unshift(`posts with missing content or leftover template syntax: ${incomplete}`)
   const isComplete =
     kinds.length === sections.length &&
-    sections.every(({ count, names, shown }) => (names ? names.size <= namesMax : count === shown))
+    sections.every(({ kind, count, names, shown }) =>
+      names ? names.size <= namesMax : count === shown || kind === movedKind,
+    )
   return { lines, isComplete }
 }
 

@@ -55,6 +55,8 @@ export const visibilityKinds = {
   doubtfulDraft: doubtfulPosts as string,
 } as const
 
+export const movedKind = 'moved files'
+
 export const conflictKind = 'edit conflicts to review'
 
 export const shiftedDayKind = 'posts whose day differs from the source’s'

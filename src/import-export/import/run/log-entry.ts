@@ -25,7 +25,9 @@ export function createLogEntry(
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs), entry.timeZone)))
+    (begun ??= retryWhileBusy(clock, () =>
+      importLog.begin(name, sinceMs, runId(path, sinceMs), entry.timeZone),
+    ))
   const entry: LogEntry = {
     sinceMs,
     begin,
