@@ -34,6 +34,8 @@ import {
 import { loadBucket, matchKind } from '../../../buckets/registry/lookup.ts'
 import type { CustomExportName } from '../../../buckets/registry/record-kind.ts'
 import { sites as siteBucket } from '../../../buckets/sites/bucket.ts'
+import { profiles } from '../../../buckets/sites/profiles.ts'
+import { redirects } from '../../../buckets/sites/redirects.ts'
 import { isEmailHash, hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
@@ -264,14 +266,27 @@ async function selectRestorer(record: ExportRecord): Promise<Restorer> {
   const bucket = kind?.export === 'merge' ? await loadBucket(kind) : undefined
   if (bucket === undefined)
     throw invalidRecord(record, 'this version restores no record with this key')
+  const read = async (
+    options: BackupOptions,
+    recordSteps?: RecordImportSteps,
+  ): Promise<unknown> => {
+    if (kind?.name === 'profiles')
+      return options.profiles.prepareRestore(parse(profiles, record), recordSteps)
+    if (kind?.name === 'redirects')
+      return options.redirects.prepareRestore(parse(redirects, record), recordSteps)
+    return parse(bucket, record)
+  }
   return {
-    restore: (options) => restoreByMerge(options, bucket, record, parse(bucket, record)),
-    compare: compareByMerge(bucket),
-    diff: diffParsed(bucket, async ({ objects }, value, key) => {
-      const stored = (await objects.read(bucket, key, 'edit'))?.value ?? value
+    restore: async (options, _record, recordSteps) =>
+      restoreByMerge(options, bucket, record, await read(options, recordSteps)),
+    compare: async (options) =>
+      compareByMerge(bucket)(options, { ...record, json: JSON.stringify(await read(options)) }),
+    async diff(options, { key }) {
+      const value = await read(options)
+      const stored = (await options.objects.read(bucket, key, 'edit'))?.value ?? value
       const isKept = !isSame(bucket, value, bucket.merge(stored, value))
       return isKept ? [{ kind: 'changed setting', name: kind?.name ?? key }] : []
-    }),
+    },
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Undoes an import's comments, settings, profiles, rules and subscribers, preserving later changes. Idempotent. Posts are reverted by
- * ordinary saves (`src/import-export/import/run/undo-import.ts`).
+ * Undoes an import's comments, settings, profiles, rules and subscribers, preserving later changes. Idempotent. Posts
+ * are reverted by ordinary saves (`src/import-export/import/run/undo-import.ts`).
  */
 
 import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'

@@ -8,9 +8,10 @@ import { hashId } from '../../../buckets/canonical-json.ts'
 import type { TableStep } from '../../../buckets/imports/bucket.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import type { Cell, Entry } from '../../../buckets/sites/table.ts'
+import { isUndone, type Cell, type Entry } from '../../../buckets/sites/table.ts'
 import { systemActors } from '../../common/blog/reserved-names.ts'
 import { limits } from '../../common/limits.ts'
+import type { RecordImportSteps } from '../blog/backup-operations.ts'
 import type { TableImport } from '../blog/site-operations.ts'
 
 type NamedCell = readonly [field: string, cell: Cell<unknown>, hash: string]
@@ -28,13 +29,15 @@ const byteLength = (value: unknown): number => Buffer.byteLength(JSON.stringify(
 export async function admitImported<E extends Entry>(
   entries: readonly E[],
   stored: ReadonlyMap<string, E>,
+  hasContent: (entry: E) => boolean,
   { recordSteps, onEntry }: TableImport,
 ): Promise<readonly E[]> {
-  let bytes = byteLength({ schema: 1, isPartial: true, entries: [...stored.values()] })
+  let bytes = byteLength([...stored.values()].filter(hasContent))
   const step = { kind: 'table' as const, added: [] as string[], earlier: [] as string[] }
   const fitting = entries.filter((entry) => {
     const old = stored.get(entry.id)
-    const growth = byteLength({ ...old, ...entry }) - (old === undefined ? -1 : byteLength(old))
+    const growth =
+      byteLength({ ...old, ...entry }) - (old && hasContent(old) ? byteLength(old) : -1)
     const fits = bytes + growth <= limits.siteTableBytesMax
     onEntry(entry, fits)
     if (!fits) return false
@@ -45,6 +48,32 @@ export async function admitImported<E extends Entry>(
   })
   if (step.added.length > 0) await recordSteps?.([step])
   return fitting
+}
+
+/** Logs the cells that an export adds. @returns its entries, in which cells that were undone are written anew. */
+export async function admitRestored<E extends Entry>(
+  entries: readonly E[],
+  stored: ReadonlyMap<string, E>,
+  recordSteps: RecordImportSteps | undefined,
+): Promise<readonly E[]> {
+  const step = { kind: 'table' as const, added: [] as string[], earlier: [] as string[] }
+  const admitted = entries.map((exported) => {
+    const earlier = listCells(stored.get(exported.id))
+    const old = new Map(earlier.map(([field, cell]) => [field, cell]))
+    const renewed = listCells(exported).flatMap(([field, { value, by, clock }]) => {
+      const cell = old.get(field)
+      if (value === null || cell === undefined || !isUndone(cell)) return []
+      old.delete(field)
+      return [[field, writeRetractable<Register<unknown>>(cell, { value, by, clock }, '')]]
+    })
+    const entry = { ...exported, ...Object.fromEntries(renewed) } as E
+    for (const [field, { value }, hash] of listCells(entry))
+      step[value === null || old.has(field) ? 'earlier' : 'added'].push(hash)
+    step.earlier.push(...earlier.map(([, , hash]) => hash))
+    return entry
+  })
+  if (step.added.length > 0) await recordSteps?.([step])
+  return admitted
 }
 
 /** Clears the cells that the steps added, except in entries that somebody has edited since. */

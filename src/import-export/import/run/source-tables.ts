@@ -76,7 +76,9 @@ export class SourceTables {
   async #saveProfiles(profiles: readonly SourceProfile[]): Promise<void> {
     const wanted = []
     for (const profile of profiles) wanted.push(await this.#resolve(profile))
-    const changes = wanted.flatMap(({ name, fields }) => (fields ? [[name, fields] as const] : []))
+    const changes = wanted.flatMap(({ name, fields }) =>
+      fields && Object.keys(fields).length > 0 ? [[name, fields] as const] : [],
+    )
     if (changes.length === 0) return
     const stored = this.#blog.profiles
     const planned = await this.#target.addToTable((write) => stored.change(changes, write))

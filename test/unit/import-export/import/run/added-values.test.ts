@@ -1,5 +1,6 @@
 /** A repeated import adds the values that an earlier one did not read, and publishes nothing that was removed. */
 
+import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 
 import { mediaPath, buildShortName } from '../../../../../buckets/media/urls.ts'
@@ -15,9 +16,11 @@ import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
 import { emptyForEach, importFrom } from '../../../../support/import-into.ts'
 import { partitionedBlogs } from '../../../../support/partitioned-blogs.ts'
 import { realClock } from '../../../../support/real-clock.ts'
+import { newBlog, runTestExport, runTestRestore } from '../../../../support/round-trip.ts'
 
+let root: string
 let blog: Blog
-emptyForEach((_root, empty) => (blog = empty))
+emptyForEach((...empty) => ([root, blog] = empty))
 
 const id = derivedId('ferry')
 const bytes = new TextEncoder().encode('a portrait')
@@ -262,6 +265,24 @@ test('undo removes the profiles and rules that are unedited, and a later import 
   expect(await run({}, plan)).toMatchObject({ profiles: 1, rules: 1 })
   expect(blog.profiles.get('tag/sea').description).toBe('Salt water.')
   expect(await blog.redirects.list()).toContainEqual(rule)
+})
+
+test('undoing a restore removes its profiles and rules, and the next restore adds them again', async () => {
+  const { blog: source } = await newBlog()
+  await source.profiles.change([['tag/sea', { description: 'Salt water.' }]], { by: 'ed' })
+  await source.redirects.set([rule], { by: 'ed' })
+  await runTestExport(source, join(root, 'export'))
+  const own = { ...rule, from: '/own' }
+  await blog.redirects.set([own], { by: 'ed' })
+  for (let round = 0; round < 2; round++) {
+    await runTestRestore(blog, join(root, 'export'))
+    expect(await blog.redirects.list()).toEqual([own, rule])
+    expect(await undo()).toMatchObject({ profiles: 1, rules: 1 })
+    expect([await blog.redirects.list(), blog.profiles.get('tag/sea').description]).toEqual([
+      [own],
+      '',
+    ])
+  }
 })
 
 test('an edit and a removal that are concurrent with an undo and a new import are kept', async () => {
