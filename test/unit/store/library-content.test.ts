@@ -473,3 +473,20 @@ test('renders the leading image as the featured one', async () => {
     remainingHtml: '<p>Text.</p>\n',
   })
 })
+
+test('renames an author, and stores only the edits of a profile or rule that is passed back', async () => {
+  const post = await store.posts.create({ title: 'A', authors: ['Ana'], status: 'published' })
+  await blog.settle()
+  const read = await store.profiles.update('author/Ana', { description: 'Old', image: '/a.png' })
+  await store.profiles.update('author/ana', { image: '' })
+  expect(await store.authors.rename('ana', 'Anna')).toEqual({ slug: 'anna', changed: 1, failed: 0 })
+  await store.profiles.update('author/ana', { ...read, description: 'New' })
+  expect(await store.profiles.get('author/anna')).toMatchObject({ description: 'New', image: '' })
+  expect(await store.posts.get(post.id)).toMatchObject({ author: 'Anna' })
+
+  const rule = (await store.redirects.list()).redirects[0]!
+  await store.redirects.remove(rule.from)
+  await store.redirects.set(rule)
+  await expect(store.redirects.set({ ...rule, to: '/' })).rejects.toThrow('changed or removed')
+  expect(await store.redirects.list()).toEqual({ redirects: [] })
+})
