@@ -29,7 +29,7 @@ describe('renaming an author', () => {
         changes: { author: 'Cem, Ana' },
         basedOn: [revision],
       })
-    await app.clock.advance(60_000)
+    app.clock.advance(60_000)
     expect(await (await rename(app, 'ana', 'Anna')).json()).toMatchObject({ changed: 2, failed: 0 })
     const { updatedAt } = post
     expect(await blog.posts.read(post.id)).toMatchObject({ author: 'Anna and Ben', updatedAt })
