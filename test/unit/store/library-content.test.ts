@@ -462,7 +462,7 @@ test('lists numbered pages, links and authors of public posts', async () => {
     incomplete: false,
   })
   expect((await store.posts.update(middle, middle)).revision).toBe(middle.revision)
-  await expect(store.posts.update(middle, { authors: [] } as never)).rejects.toThrow('read-only')
+  expect(await store.posts.update(middle, { authors: [] })).toMatchObject({ author: '' })
 })
 
 test('renders the leading image as the featured one', async () => {
