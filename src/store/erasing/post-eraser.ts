@@ -54,8 +54,8 @@ export interface PostEraserOptions extends StoreCore, Lists {
   readonly erasedPosts: ErasedPosts
   /** Resolves when this server has derived what it wrote. */
   readonly settle: () => Promise<void>
-  /** Includes the profiles, except those of the accounts. */
-  readonly settingsText: (accounts: readonly string[]) => Promise<string>
+  /** Includes the profiles. See `Profiles.text`. */
+  readonly settingsText: (previewed?: readonly string[]) => Promise<string>
 }
 
 /** Where data from the posts is stored, other than under keys that begin with their ids. */
@@ -123,14 +123,14 @@ export async function findOrphanedFiles(
   options: PostEraserOptions,
   references: readonly string[],
   ids: readonly string[],
-  accounts: readonly string[] = [],
+  previewed?: readonly string[],
 ): Promise<readonly string[]> {
   if (references.length === 0) return []
   return findUnreferencedFiles(
     options,
     references,
     isAmong(ids),
-    await options.settingsText(accounts),
+    await options.settingsText(previewed),
   )
 }
 
