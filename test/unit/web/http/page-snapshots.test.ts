@@ -13,7 +13,7 @@ import { until } from '../../../support/program.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { createPost } from '../../../support/save-post.ts'
 import { loadTestTemplates } from '../../../support/template-folder.ts'
-import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { addAccount, openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 
@@ -82,23 +82,27 @@ test('a page that was cached before another process erased data is not saved aft
   expect(file.bytes).toBeUndefined()
 })
 
-test('clearing a profile removes the saved pages that show it, and no other', async () => {
-  const app = await startServer()
-  const change = (description: string) =>
-    app.blog.profiles.change([['author/zoe', { description }]], { by: 'ann' })
-  await createPost(app.blog, { title: 'Zoo', author: 'Zoe' })
-  await change('Keeps bees')
-  await app.blog.settle()
-  app.clock.advance(limits.listingLagMs)
-  await requestRepeatedly(app, '/posts/short')
-  expect(await requestRepeatedly(app, '/posts/zoo')).toContain('Keeps bees')
-  await waitForKey(app, '/posts/zoo')
-  await change('')
-  await until('the page is removed', 30_000, () => !readKeys(file).includes('/posts/zoo'))
-  expect(readKeys(file)).toContain('/posts/short')
-  app.blog.riak.faults.fail({}, outage)
-  expect(await (await app.get('/posts/zoo')).text()).not.toContain('Keeps bees')
-})
+test.each(['clearing', 'erasing'])(
+  '%s a profile removes only the saved pages that show it',
+  async (how) => {
+    const app = await startServer()
+    const change = (description: string) =>
+      app.blog.profiles.change([['author/zoe', { description, account: 'zoe' }]], { by: 'ann' })
+    await addAccount(app.blog, 'zoe', 'author')
+    await createPost(app.blog, { title: 'Zoo', author: 'Zoe' })
+    await change('Keeps bees')
+    await app.blog.settle()
+    app.clock.advance(limits.listingLagMs)
+    await requestRepeatedly(app, '/posts/short')
+    expect(await requestRepeatedly(app, '/posts/zoo')).toContain('Keeps bees')
+    await waitForKey(app, '/posts/zoo')
+    await (how === 'clearing' ? change('') : app.blog.profiles.erase((name) => name === 'zoe'))
+    await until('the page is removed', 30_000, () => !readKeys(file).includes('/posts/zoo'))
+    expect(readKeys(file)).toContain('/posts/short')
+    app.blog.riak.faults.fail({}, outage)
+    expect(await (await app.get('/posts/zoo')).text()).not.toContain('Keeps bees')
+  },
+)
 
 describe('a server restarted during a store outage', () => {
   test('serves the home page snapshot with a dated notice, even without earlier readers', async () => {

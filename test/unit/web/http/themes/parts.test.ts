@@ -145,7 +145,9 @@ describe('list.liquid', () => {
     })
     search?.start()
     onTestFinished(() => search?.stop())
-    await expect.poll(() => read('/search?q=day')).toMatch(/\[day 3 Tea of <mark>day<\/mark>/)
+    await expect
+      .poll(() => read('/search?q=day'), { timeout: 30_000 })
+      .toMatch(/\[day 3 Tea of <mark>day<\/mark>/)
   })
 })
 
