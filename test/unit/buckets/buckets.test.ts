@@ -9,6 +9,7 @@ import {
   hasValidHash,
   makeRevision,
   isReference,
+  revisions,
   type Revision,
 } from '../../../buckets/posts/schema.ts'
 import { posts } from '../../../buckets/posts/bucket.ts'
@@ -29,6 +30,13 @@ describe('values of schema version 1', () => {
     const inlineHeads = parsed.value.heads.filter((head): head is Revision => !isReference(head))
     expect(inlineHeads.length).toBeGreaterThan(0)
     for (const head of inlineHeads) expect(hasValidHash(head)).toBe(true)
+  })
+
+  test('a revision with a section, search fields and a list of authors keeps its id', () => {
+    const parsed = revisions.parse(readFileSync(`${golden}/revisions-search-fields.json`))
+    if (parsed.kind !== 'value') throw new Error(parsed.reason)
+    expect(makeRevision(parsed.value)).toEqual(parsed.value)
+    expect(parsed.value.conflicts).toMatchObject([{ field: 'kind', part: 'metaTitle' }])
   })
 })
 
