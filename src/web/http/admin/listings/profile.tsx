@@ -49,10 +49,12 @@ const formatField = (profile: Profile, name: keyof Profile): string =>
   name === 'links' ? formatLinks(profile.links) : profile[name]
 
 /** @throws WebError if the user may not edit the profile. */
-async function readProfile(kind: ListingKind, context: AdminContext): Promise<Profile> {
+async function readProfile(kind: ListingKind, context: AdminContext, seen?: string) {
   const { web, c, signedIn } = context
-  await web.blog.profiles.load(true)
-  const profile = web.blog.profiles.get(`${kind.name}/${readKey(kind, context)}`)
+  const { profiles } = web.blog
+  await profiles.load(true)
+  const name = profiles.followRename(`${kind.name}/${readKey(kind, context)}`, seen)
+  const profile = profiles.get(name)
   await requireRole(web, c, roleForProfile(signedIn.name, profile, 'description'))
   return profile
 }
@@ -123,18 +125,21 @@ export async function show(
 
 export async function save(kind: ListingKind, context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn, locale } = context
-  const key = readKey(kind, context)
+  const seen = readDisplayedVersion(form)
   // An editor may change any profile, even one that cannot be read now.
-  const reading = readProfile(kind, context)
+  const reading = readProfile(kind, context, seen)
   const current = await (hasRole(signedIn.role, 'editor')
     ? reading.catch(ignoreStoreError)
     : reading)
+  const profileName = web.blog.profiles.followRename(`${kind.name}/${readKey(kind, context)}`, seen)
+  const key = profileName.slice(kind.name.length + 1)
+  // The responses below show the profile under its current name.
+  form.set(kind.name, key)
   const texts = profileFields.flatMap((name) => {
     const text = form.get(name)
     return text === null ? [] : [[name, text] as const]
   })
   const hashes = readShownHashes(form, profileFields)
-  const seen = readDisplayedVersion(form)
   const { accepted, skipped } = findChanges(
     texts,
     hashes,
@@ -145,7 +150,7 @@ export async function save(kind: ListingKind, context: AdminFormContext): Promis
   )
   try {
     const write = { by: signedIn.name, role: signedIn.role, seen }
-    await web.blog.profiles.change([[`${kind.name}/${key}`, change]], write)
+    await web.blog.profiles.change([[profileName, change]], write)
   } catch (error) {
     if (error instanceof UnseenRetractionError)
       return show(kind, context, [...skipped, ...accepted])

@@ -68,7 +68,7 @@ export async function show(
   const values: Readonly<Record<string, string>> = Object.fromEntries(
     rejected?.form ?? Object.entries(shown ?? {}).map(([name, value]) => [name, String(value)]),
   )
-  const { seen = web.blog.redirects.version(), wasTo, wasStatus, status } = values
+  const { seen = web.blog.redirects.version(rule && [rule]), wasTo, wasStatus, status } = values
   const isEditing = wasTo !== undefined
   const fieldProps = createFieldProps<string>(values, rejected?.errors)
   const done = new Map([
@@ -181,7 +181,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     else await (form.has('rules') ? saveRules(context) : saveRule(context))
   } catch (error) {
     const errors = toFieldErrors(error, locale)
-    // The user is now told of the deletion, so saving again is deliberate.
+    // The user is now told of the change, so saving again is deliberate.
     if (((error as Error).cause ?? error) instanceof UnseenRetractionError) form.delete('seen')
     return show(context, { form, errors })
   }

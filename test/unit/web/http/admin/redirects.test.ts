@@ -99,6 +99,27 @@ test.each([
   },
 )
 
+test.each([
+  ['redirect', 'from=/a', { to: '/d' }],
+  ['redirects', '', { rules: '/a /d' }],
+])('the stale form "%s" replaces a newer target only after a warning', async (id, query, typed) => {
+  await paste('/a /b')
+  const form = await read(query)
+  await paste('/a /c')
+  const warning = await (await submit(form, id, typed)).text()
+  expect(await listRules()).toEqual(['/a /c 301'])
+  await submit(warning, id)
+  expect(await listRules()).toEqual(['/a /d 301'])
+})
+
+test('a form edits its redirect although another one has changed', async () => {
+  await paste('/a /b')
+  const form = await read('from=/a')
+  await paste('/c /d')
+  await submit(form, 'redirect', { to: '/e' })
+  expect(await listRules()).toEqual(['/a /e 301', '/c /d 301'])
+})
+
 test('a full table and an outage keep the pasted text', async () => {
   using _ = vi.spyOn(limits, 'siteTableBytesMax', 'get').mockReturnValue(10 as never)
   expect(await (await paste('/a /b')).text()).toMatch(/role="alert"><p>[^<]*10[^<]*<[^]*\/a \/b/)
