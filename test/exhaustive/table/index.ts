@@ -7,6 +7,7 @@ import { handover } from './handovers.ts'
 import { mediaSubjects } from './media.ts'
 import { newPosts } from './new-posts.ts'
 import { postSubjects } from './posts.ts'
+import { profileSubjects } from './profiles.ts'
 import { replacementSubjects } from './replacements.ts'
 import { settingsSubjects } from './settings.ts'
 import { subscriberSubjects } from './subscribers.ts'
@@ -19,6 +20,7 @@ export const table = {
   comments: commentSubjects,
   media: mediaSubjects,
   posts: [...postSubjects, newPosts, postInApps],
+  profiles: profileSubjects,
   settings: settingsSubjects,
   subscribers: subscriberSubjects,
   webhooks: webhookSubjects,

@@ -1,4 +1,4 @@
-/** The merge laws for comments and accounts with causal histories. */
+/** The merge laws for comments, accounts and the site tables with causal histories. */
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -17,6 +17,9 @@ import {
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
+import { profiles, type ProfileEntry } from '../../../buckets/sites/profiles.ts'
+import { redirects, type RedirectEntry } from '../../../buckets/sites/redirects.ts'
+import type { Entry, Table } from '../../../buckets/sites/table.ts'
 import { rounds } from '../../support/rounds.ts'
 
 type Write<T> = (value: T, nowMs: number, nonce: string) => T
@@ -107,4 +110,51 @@ test('accounts obey the merge laws after changes of role and credentials', async
       role: writeRetractable(value.role, { value: role, clock, by: 'mo' }, id),
     })),
   ])
+})
+
+const emptyTable = { schema: 1, isPartial: true, entries: [] } as const
+
+/** Applies each change to either of two entries, as the store does: by merging the changed entry into the table. */
+function checkTableLaws<E extends Entry>(
+  bucket: Bucket<Table<E>>,
+  changes: readonly ((id: string, old: E | undefined, clock: number, nonce: string) => E)[],
+): Promise<void> {
+  const writes = changes.flatMap((change) =>
+    ['a', 'b'].map((id): Write<Table<E>> => (table, clock, nonce) => {
+      const old = table.entries.find((entry) => entry.id === id)
+      return bucket.merge(table, { ...emptyTable, entries: [change(id, old, clock, nonce)] })
+    }),
+  )
+  return checkLaws(
+    bucket,
+    fc.constantFrom<Table<E>>(emptyTable, { schema: 1, entries: [] }),
+    writes,
+  )
+}
+
+test('profiles obey the merge laws after edits, clearing, renames and erasures', async () => {
+  const write =
+    (field: 'description' | 'renamed', value: string | null) =>
+    (id: string, old: ProfileEntry | undefined, clock: number, nonce: string): ProfileEntry => ({
+      id,
+      erasures: old?.erasures ?? 0,
+      of: `author/${id}`,
+      [field]: writeRetractable(old?.[field], { value, clock, by: 'mo' }, nonce),
+    })
+  await checkTableLaws(profiles, [
+    ...['One', 'Two', null].map((value) => write('description', value)),
+    ...['author/c', 'author/d'].map((value) => write('renamed', value)),
+    (id, old) => ({ id, erasures: (old?.erasures ?? 0) + 1 }),
+  ])
+})
+
+test('redirects obey the merge laws after changes and removals', async () => {
+  const rules = ['/one', '/two'].map((to) => ({ from: '/old', to, status: 301 }) as const)
+  await checkTableLaws<RedirectEntry>(
+    redirects,
+    [...rules, null].map((value) => (id, old, clock, nonce) => ({
+      id,
+      target: writeRetractable(old?.target, { value, clock, by: 'mo' }, nonce),
+    })),
+  )
 })
