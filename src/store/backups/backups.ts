@@ -95,6 +95,7 @@ import {
   listAdoptable,
   planSettings,
 } from './imported-settings.ts'
+import { mergeOutcome, toOutcome } from './restore-outcome.ts'
 import { undoImportSteps, type UndoOptions } from './undo-steps.ts'
 
 export interface BackupOptions extends UndoOptions {
@@ -189,11 +190,6 @@ export function openBackups(options: BackupOptions): Backups {
   }
 }
 
-function toOutcome(isNew: boolean, isWritten: boolean): RestoreOutcome {
-  if (isNew) return 'created'
-  return isWritten ? 'updated' : 'unchanged'
-}
-
 /** Restores one kind of record. `compare` is the dry run. */
 interface Restorer {
   readonly restore: (
@@ -266,14 +262,11 @@ async function selectRestorer(record: ExportRecord): Promise<Restorer> {
   const bucket = kind?.export === 'merge' ? await loadBucket(kind) : undefined
   if (bucket === undefined)
     throw invalidRecord(record, 'this version restores no record with this key')
-  const read = async (
-    options: BackupOptions,
-    recordSteps?: RecordImportSteps,
-  ): Promise<unknown> => {
+  const read = async (options: BackupOptions, note?: RecordImportSteps): Promise<unknown> => {
     if (kind?.name === 'profiles')
-      return options.profiles.prepareRestore(parse(profiles, record), recordSteps)
+      return options.profiles.prepareRestore(parse(profiles, record), note)
     if (kind?.name === 'redirects')
-      return options.redirects.prepareRestore(parse(redirects, record), recordSteps)
+      return options.redirects.prepareRestore(parse(redirects, record), note)
     return parse(bucket, record)
   }
   return {
@@ -502,12 +495,4 @@ function parse<T>(bucket: Bucket<T>, record: ExportRecord): T {
   const parsed = bucket.parse(new TextEncoder().encode(record.json))
   if (parsed.kind === 'unreadable') throw invalidRecord(record, parsed.reason)
   return parsed.value
-}
-
-function mergeOutcome(merged: {
-  readonly isWritten: boolean
-  readonly before: { readonly value: unknown } | undefined
-}): RestoreOutcome {
-  if (!merged.isWritten) return 'unchanged'
-  return merged.before?.value === undefined ? 'created' : 'updated'
 }

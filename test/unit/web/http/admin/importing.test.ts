@@ -201,7 +201,7 @@ test('undoing an import lists the posts that remain and requires an administrato
   expect((await press({ undo }, 'edna')).status).toBe(403)
   await press({ undo })
   const posts = { deleted: 3, restored: 0, kept: 1, staying: [{ id: undo, title: '<Nets>' }] }
-  const undone = { ...posts, comments: 0, settings: 0, subscribers: 0 }
+  const undone = { ...posts, comments: 0, settings: 0, subscribers: 0, profiles: 0, rules: 0 }
   last = { file: 'blog.xml', state: 'done', isUndo: true, dryRun: 'first', lines: [], undone }
   const html = await page()
   expect(html).toMatch(/Nothing has been changed yet\..*3 posts deleted\..*&lt;Nets&gt;<\/a>/s)
