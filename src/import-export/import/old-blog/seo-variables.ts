@@ -26,14 +26,9 @@ export function expandVariables(template: string, values: Values): string | unde
     ['sep', '-'],
     ['page', ''],
   ])
-  let isComplete = true
-  const text = template.replace(
-    /%%?([a-z][\w-]{2,80}(?:\([^%]{0,200}\))?)%%?/g,
-    (_, name: string) => {
-      const value = known.get(synonyms.get(name) ?? name)
-      isComplete &&= value !== undefined
-      return value ?? ''
-    },
-  )
-  return isComplete ? text.replace(/\s+/g, ' ').trim() : undefined
+  // Every second part is the name of a variable.
+  const parts = template
+    .split(/%%?([a-z][\w-]{2,80}(?:\([^%]{0,200}\))?)%%?/)
+    .map((part, at) => (at % 2 === 0 ? part : known.get(synonyms.get(part) ?? part)))
+  return parts.includes(undefined) ? undefined : parts.join('').replace(/\s+/g, ' ').trim()
 }

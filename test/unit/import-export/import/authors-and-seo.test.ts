@@ -7,6 +7,8 @@ import { splitByline } from '../../../../buckets/names.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { png } from '../../../support/files.ts'
 import { emptyForEach, postAt, recordingListener, writeInto } from '../../../support/import-into.ts'
+import { createPost } from '../../../support/save-post.ts'
+import { formatPostFile } from '../../../../src/import-export/export/post-file.ts'
 import { openImport } from '../../../../src/import-export/import/open-import.ts'
 import { realClock } from '../../../support/real-clock.ts'
 import { table } from '../../../support/sql-table.ts'
@@ -83,6 +85,29 @@ describe('front matter', () => {
     expect(body).toMatch(/^!\[\]\(<\/media\/a-/)
     expect(socialImage).toMatch(expected)
     expect(notes.includes('missing images: http://cdn.test/c.png')).toBe(fields.includes('http:'))
+  })
+
+  test("reads the fields of a file from Ringpost's own export", async () => {
+    const fields = {
+      author: 'Ann, Mia Roy,\\ MPH',
+      section: 'sea',
+      metaTitle: 'Dig one',
+      metaDescription: 'How',
+      body: 'Wet.\n',
+    }
+    const made = await createPost(blog, {
+      ...fields,
+      title: 'Lake',
+      tags: ['boats', 'sea'],
+      socialImage: '/media/b.png',
+    })
+    const file = formatPostFile({ ...made, title: 'Pond', slug: 'pond' })
+    expect(await load({ 'posts/pond/index.md': file, 'media/b.png': png })).not.toContain('unused')
+    expect(await pond()).toMatchObject({
+      ...fields,
+      body: made.body,
+      socialImage: expect.stringMatching(/^\/media\/b-/),
+    })
   })
 
   test('reads canonical_link', async () => {
