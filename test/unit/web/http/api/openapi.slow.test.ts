@@ -264,6 +264,17 @@ describe('successful responses match the OpenAPI document', () => {
     await callValid('renameTag', { params: { tag: 'old' }, body: { name: 'New' } })
   })
 
+  test('profiles, renamed authors and redirects', async () => {
+    const params = { kind: 'authors', key: 'old' }
+    await callValid('changeProfile', { params, body: { description: 'Sails' } })
+    expect((await call('readProfile', { params })).json).toMatchObject({ description: 'Sails' })
+    await callValid('renameAuthor', { params, body: { name: 'New' } })
+    const redirects = [{ from: '/a', to: '/b', status: 301 }]
+    await callValid('setRedirects', { body: { redirects } })
+    expect((await call('listRedirects')).json).toEqual({ redirects })
+    expect((await call('removeRedirect', { query: '?from=/a' })).status).toBe(204)
+  })
+
   test('settings', async () => {
     const settings = await callValid('changeSettings', {
       body: { title: 'Notes', spamSince: 2_020 },
@@ -435,7 +446,8 @@ describe('error responses of every operation match the OpenAPI document', () => 
       })
       // An upload's body is the file.
       if (api.operations.get(id)!.method === 'GET' || id === 'uploadFile') continue
-      expect((await call(id, { ...sent, body: { stray: 1 } })).json, id).toMatchObject({
+      const query = id === 'removeRedirect' ? '?from=/a' : ''
+      expect((await call(id, { ...sent, query, body: { stray: 1 } })).json, id).toMatchObject({
         status: 422,
         errors: [{ field: 'stray' }],
       })
@@ -462,12 +474,19 @@ test('each resource can be sent back as it was read, which changes nothing', asy
     (await read('search', { query: '?q=quay' })).posts[0]!,
   ]
   const ofComment = { params: { id: comment.id } }
+  const ofProfile = { params: { kind: 'tags', key: 'sea' } }
+  await callValid('changeProfile', { ...ofProfile, body: { description: 'Salt' } })
+  await callValid('setRedirects', { body: { redirects: [{ from: '/a', to: '/b', status: 302 }] } })
+  const author = { name: 'Nobody', slug: 'nobody', url: 'https://example.org/', count: 1 }
   const cases: Readonly<Record<string, readonly [string, RequestOptions, readonly unknown[]]>> = {
     replacePost: ['readPost', { params, headers }, copies],
     changePost: ['readPost', { params, headers }, copies],
     keepDraft: ['readDraft', { params }, [version]],
     decideComment: ['readComment', ofComment, [await read('readComment', ofComment)]],
     renameTag: ['listTags', { params: { tag: 'sea' } }, [{ tag: 'sea', name: 'Sea', count: 1 }]],
+    changeProfile: ['readProfile', ofProfile, [await read('readProfile', ofProfile)]],
+    renameAuthor: ['readPost', { params: { ...params, key: 'nobody' } }, [author]],
+    setRedirects: ['listRedirects', {}, [await read('listRedirects')]],
     changeSettings: ['readSettings', {}, [await read('readSettings')]],
   }
   const updates = [...api.operations].filter(([, { method }]) => /PUT|PATCH/.test(method))
