@@ -110,6 +110,12 @@ describe('front matter', () => {
     })
   })
 
+  test('a new section does not move the modification date before the publication', async () => {
+    await load({ 'pond.md': post('lastmod: 2019-01-01\ntags: [Sea]') })
+    await load({ 'pond.md': post('lastmod: 2019-01-01\ncategories: [Sea]') })
+    expect(await pond()).toMatchObject({ section: 'sea', updatedAt: '2020-01-02T00:00:00.000Z' })
+  })
+
   test('reads canonical_link', async () => {
     await load({ 'pond.md': post('extra: {canonical_link: "https://a.test/pond"}') })
     expect((await pond()).canonicalUrl).toBe('https://a.test/pond')
