@@ -59,8 +59,8 @@ function generateCombinedPlan(seed: number, share: readonly string[], options: P
 function generateCompletePlan(): Plan {
   const faults = ['partition', 'one-way', 'loss', 'crash', 'wipe', 'skew']
   const options = { poorRing: true, faults, duration: 120 }
-  // This seed reaches every workload in 420 steps. After a change of any weights, it may need thousands.
-  return { ...generateCombinedPlan(4, optionalWorkloads, options), runsUntilSettled: true }
+  // This seed reaches every workload in 330 steps. After a change of any weights, it may need thousands.
+  return { ...generateCombinedPlan(15, optionalWorkloads, options), runsUntilSettled: true }
 }
 
 test(

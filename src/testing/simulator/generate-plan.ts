@@ -49,6 +49,7 @@ const extraWorkloads = [
   'replacements',
   'corrections',
   'items',
+  'profiles',
 ]
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
@@ -160,7 +161,8 @@ function withFinalWorkloads(drawn: Plan): Plan {
   let plan = choose.oneIn(12) ? withWorkload(drawn, choose, 'previews', 3) : drawn
   if (choose.oneIn(6)) plan = withWorkload(plan, choose, 'replacements', 2)
   if (choose.oneIn(5)) plan = withWorkload(plan, choose, 'corrections', 4)
-  return choose.oneIn(6) ? withWorkload(plan, choose, 'items', 3) : plan
+  if (choose.oneIn(6)) plan = withWorkload(plan, choose, 'items', 3)
+  return choose.oneIn(8) ? withWorkload(plan, choose, 'profiles', 2) : plan
 }
 
 function withRestoreChecks(plan: Plan): Plan {

@@ -42,6 +42,8 @@ const records = {
   deliveries: lastWriteWins(/^sites\/deliveries\//, 'deliveries'),
   webhooks: lastWriteWins(/^sites\/webhooks$/, 'webhooks'),
   'other-sites': lastWriteWins(/^sites\/others/, 'site'),
+  profiles: lastWriteWins(/^sites\/profiles/, 'profiles'),
+  redirects: lastWriteWins(/^sites\/redirects/, 'profiles'),
   views: lastWriteWins(/^sites\/views\//, 'site'),
   'working-copies': lastWriteWins(/^sites\/together\/\w+\/copy/, 'workingCopies'),
   presence: lastWriteWins(/^sites\/together\/\w+\/windows/, 'workingCopies'),
@@ -92,6 +94,12 @@ const fields = {
     workloads: ['readers'],
     file: 'buckets/subscribers/reader.ts',
     find: 'wants ? 0 : 1',
+    replace: '0',
+  },
+  'cleared-profile-or-rule': {
+    workloads: ['profiles'],
+    file: 'buckets/sites/table.ts',
+    find: 'Number(write.value === null && !isUndone(write))',
     replace: '0',
   },
 }

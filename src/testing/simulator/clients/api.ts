@@ -32,7 +32,7 @@ export interface Post extends PostFields {
   readonly revision: string
 }
 
-type NewPost = Partial<PostFields> & { readonly publishedAt?: string; readonly kind?: 'page' }
+type NewPost = Partial<PostFields & { publishedAt: string; kind: 'page'; author: string }>
 
 export interface Comment {
   readonly id: string

@@ -26,6 +26,7 @@ const weights = {
   postpone: 2,
   advanceDate: 2,
   setStatus: 2,
+  setSearchField: 2,
 }
 const postCount = 6
 const scheduledYear = 2100
@@ -123,6 +124,13 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
         const holds: Expectation['holds'] = (state) =>
           state.fields[name] === word || state.conflictText.includes(word)
         return [{ [name]: word }, { rule: `a saved ${name} is in the post or a conflict`, holds }]
+      }),
+      setSearchField: saving(({ choose, word }) => {
+        const name = choose.one(['metaTitle', 'metaDescription', 'socialImage', 'section'])
+        const value = name === 'section' ? 'kept' : `/${word}`
+        const holds: Expectation['holds'] = (state) =>
+          state.fields[name] === value || state.conflictText.includes(value)
+        return [{ [name]: value }, { rule: `a saved ${name} is in the post or a conflict`, holds }]
       }),
       setOption: saving(({ choose }) => {
         const [name, value] = choose.one(options)

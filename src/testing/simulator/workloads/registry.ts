@@ -22,6 +22,7 @@ import { newPosts } from './new-posts.ts'
 import { notifications } from './notifications.ts'
 import { posts } from './posts.ts'
 import { previews } from './previews.ts'
+import { profiles } from './profiles.ts'
 import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
 import { replacements } from './replacements.ts'
@@ -67,6 +68,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     replacements,
     corrections,
     items,
+    profiles,
     completeness,
     faults,
   }),
