@@ -1096,4 +1096,26 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return true',
     test: 'test/unit/store/erasing-comments.test.ts',
   },
+  'profile-needs-public-post': {
+    against: 'Readers finding the profile of an author or tag that only drafts have',
+    by: 'without a token, the API serves a profile only while it has a public post',
+    test: 'test/unit/web/http/renames-and-rules.test.ts',
+  },
+  'hidden-in-profile': {
+    against: 'Comments in a profile’s description reaching readers through the API',
+    by: 'without a token, the description has no hidden parts',
+    without: 'const { description } = value',
+    test: 'test/unit/web/http/renames-and-rules.test.ts',
+  },
+  'redirect-to-public-only': {
+    against: 'A redirect revealing the slug, author or tag of an unpublished post',
+    by: 'a rule applies only while its target is public',
+    without: 'const target = redirectPage(hop.to, [])',
+    test: 'test/unit/web/http/renames-and-rules.test.ts',
+  },
+  'no-query-to-other-sites': {
+    against: 'A preview key reaching another site through a redirect',
+    by: 'only a target on this site receives the request’s query',
+    test: 'test/unit/web/http/renames-and-rules.test.ts',
+  },
 }

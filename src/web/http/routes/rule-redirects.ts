@@ -21,6 +21,7 @@ export async function withRuleRedirect(web: AppContext, path: string, page: Page
   const dependsOn = [...page.dependsOn, redirectsKey]
   let status = 301
   for (const hop of await web.blog.redirects.follow(path, web.links.basePath)) {
+    // defence: redirect-to-public-only
     const target = await redirectIfPublic(web, hop.to)
     status = Math.max(status, hop.status)
     if (target === undefined || target.status >= 400) dependsOn.push(anyPost)

@@ -183,3 +183,31 @@ test('the API protects changes that If-Match has not seen, and lists rules only 
   expect(await change('/api/redirects', () => setRule(app, '/a', '/c'), { redirects })).toBe(412)
   expect((await app.send('GET', '/api/redirects')).status).toBe(403)
 })
+
+test('readers get a profile from the API only through a public post, without its hidden parts', async () => {
+  const app = openTestApp()
+  await createPost(app.blog, { title: 'Public', author: 'Ana', tags: ['sea'] })
+  await createPost(app.blog, { title: 'Draft', author: 'Ben', tags: ['air'], status: 'draft' })
+  const names = ['author/ana', 'tag/sea', 'author/ben', 'tag/air'] as const
+  const changes = names.map((name) => [name, { description: 'Shown <!-- secret -->' }] as const)
+  await app.blog.profiles.change(changes, { by: 'ed' })
+  await app.blog.settle()
+  const responses = await Promise.all(
+    names.map(async (name) => app.get(`/api/profiles/${name.replace('/', 's/')}`)),
+  )
+  expect(responses.map(({ status }) => status)).toEqual([200, 200, 404, 404])
+  for (const response of responses.slice(0, 2))
+    expect(await response.text()).toMatch(/"description":"Shown\s*"/)
+})
+
+test('a rule passes the query to this site, but not to another', async () => {
+  const app = openTestApp()
+  const rules = [
+    { from: '/here', to: '/archive', status: 302 },
+    { from: '/away', to: 'https://other.example/', status: 302 },
+  ] as const
+  await app.blog.redirects.set(rules, { by: 'ed' })
+  const visit = async (path: string) => (await app.get(path)).headers.get('location')
+  expect(await visit('/here?key=1')).toBe('/archive?key=1')
+  expect(await visit('/away?key=1')).toBe('https://other.example/')
+})
