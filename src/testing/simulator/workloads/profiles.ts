@@ -130,6 +130,7 @@ export const profiles: Workload = defineWorkload(weights, async ({ client, token
     ...['/old-a', '/old-b', '/old-c', '/old-d'].map(createRuleCell),
   ]
   const addedRules = new Map<string, Write>()
+  const erasures = new Map<Author, Write>()
   const forms: Form[] = []
   const initialWrite = new Write('the setup')
   const withToken = (request: HttpRequest): HttpRequest => ({ ...request, headers: token })
@@ -214,8 +215,13 @@ export const profiles: Workload = defineWorkload(weights, async ({ client, token
       },
       async erase(actor) {
         const author = actor.choose.one(authors.slice(1))
-        const write = new Write<typeof aspect>(actor.label, { retracts: [aspect] })
-        for (const cell of cells) if (cell.author === author) cell.history.writes.push(write)
+        // The first erasure unlinks the profile, so the others only repeat it.
+        const write = erasures.getOrInsertComputed(author, () => {
+          const first = new Write<typeof aspect>(actor.label, { retracts: [aspect] })
+          for (const cell of cells) if (cell.author === author) cell.history.writes.push(first)
+          return first
+        })
+        actor.trace(author.name)
         await actor.send(write, eraseRequest(token, 'person', author.name))
       },
       async read(actor) {
