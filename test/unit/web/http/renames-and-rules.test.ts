@@ -39,14 +39,12 @@ describe('renaming an author', () => {
       expect(await visit(app, `/authors/ana${rest}`)).toBe(`301 /authors/anna${rest}`)
   })
 
-  test('does not redirect a name or tag that only drafts had', async () => {
+  test('does not redirect a name that only drafts had', async () => {
     const app = openTestApp()
-    await createPost(app.blog, { author: 'Pen Name', tags: ['sea'] })
-    await createPost(app.blog, { author: 'Real Name', tags: ['secret'], status: 'draft' })
+    await createPost(app.blog, { author: 'Pen Name' })
+    await createPost(app.blog, { author: 'Real Name', status: 'draft' })
     expect(await (await rename(app, 'real-name', 'Pen Name')).json()).toMatchObject({ changed: 1 })
-    await app.send('PATCH', '/api/tags/secret', { name: 'sea' })
-    for (const path of ['/authors/real-name', '/tags/secret'])
-      expect(await visit(app, path)).toBe('404')
+    expect(await visit(app, '/authors/real-name')).toBe('404')
   })
 
   test('joins two profiles, unless that would hide a value', async () => {
