@@ -169,8 +169,10 @@ export const corrections: Workload<World> = defineWorkload(
           const mayBePending = edits.some(({ write, decided }) => decided < write.requests.length)
           const source = mayBePending ? `${path}/revisions/${post.revision}` : path
           const { text } = await observer.get(source, token)
+          // A note that a merged edit would reveal is held in a conflict.
+          const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema)
           observer.report.require(
-            notes.every((note) => text.includes(note)),
+            notes.every((note) => text.includes(note) || conflicts.text.includes(note)),
             'durability',
             'only a pending edit moves notes to the history',
             `${source} lacks a note.`,
