@@ -26,7 +26,7 @@ const mayLackPosts = (found: Schemas['Posts']) => Boolean(found.incomplete || fo
 export function createSite(api: Api, token: string): Hono<Env> {
   const site = new Hono<Env>()
   const readSettings = () => unwrap(api.GET('/api/settings'))
-  const readPosts = (query: paths['/api/posts']['get']['parameters']['query'] & {}) =>
+  const readPosts = (query: NonNullable<paths['/api/posts']['get']['parameters']['query']>) =>
     unwrap(api.GET('/api/posts', { params: { query } }))
   const readTags = () => unwrap(api.GET('/api/tags'))
   const readAuthors = () => unwrap(api.GET('/api/authors'))

@@ -14,7 +14,7 @@ import {
   convertWordPressPost,
   type WordPressPost,
 } from '../wordpress/wordpress-post.ts'
-import { parseRegexRule, parseRule } from '../sites/redirect-rules.ts'
+import { parseRegexRule, parseRule } from '../source/redirect-rule.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
 
 const schema = {

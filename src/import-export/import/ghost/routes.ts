@@ -12,7 +12,7 @@ import {
   parseRule,
   unreadableRules,
   type RedirectRule,
-} from '../sites/redirect-rules.ts'
+} from '../source/redirect-rule.ts'
 import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
 import { stripLinkPrefix, toLinkPrefix, type OldSiteUrl } from '../text/old-site.ts'
 import { extractPath } from '../text/slugs.ts'

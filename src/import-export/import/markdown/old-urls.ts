@@ -8,7 +8,7 @@
 import type { Redirect } from '../../../../buckets/sites/redirects.ts'
 import { limits } from '../../../common/limits.ts'
 import { decodeUri, unique } from '../../../common/encoding/text.ts'
-import type { RedirectRule } from '../sites/redirect-rules.ts'
+import type { RedirectRule } from '../source/redirect-rule.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
 import { planRedirects } from '../source/plan-redirects.ts'
 import type { Note } from '../text/notes.ts'

@@ -29,7 +29,7 @@ import {
 } from '../source/resolve-files.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
-import type { RedirectRule } from '../sites/redirect-rules.ts'
+import type { RedirectRule } from '../source/redirect-rule.ts'
 import { planRedirects } from '../source/plan-redirects.ts'
 import { OldProfiles } from './old-profiles.ts'
 import { deriveIdAndSlug, PostPlan } from './post-plan.ts'

@@ -6,7 +6,7 @@
  */
 
 import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
-import type { RedirectRule } from '../sites/redirect-rules.ts'
+import type { RedirectRule } from '../source/redirect-rule.ts'
 import type { Enclosure } from '../text/attachments.ts'
 import type { SourceField, SourceFields } from '../text/source-fields.ts'
 

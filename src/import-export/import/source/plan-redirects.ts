@@ -7,7 +7,7 @@
  */
 
 import { followRedirects, toRulePath, type Redirect } from '../../../../buckets/sites/redirects.ts'
-import type { RedirectRule } from '../sites/redirect-rules.ts'
+import type { RedirectRule } from './redirect-rule.ts'
 import {
   stripLinkPrefix,
   stripOrigin,

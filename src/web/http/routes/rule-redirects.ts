@@ -7,7 +7,8 @@ import { decodeUri } from '../../../common/encoding/text.ts'
 import { anyPost, type Page } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { authorName, findTagRedirect } from '../pages/listings.tsx'
-import { redirectPage, resolveAlias, slugPage } from './post-routes.tsx'
+import { resolveAlias } from '../queries/aliases.ts'
+import { redirectPage, slugPage } from './post-routes.tsx'
 
 export async function hasFeed(web: AppContext, listing: string, name: string): Promise<boolean> {
   if (listing === 'authors') return (await authorName(web, authorKey(name))) !== undefined

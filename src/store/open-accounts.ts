@@ -1,18 +1,18 @@
 /** Opens the `Blog` operations on accounts and their credentials. */
 
-import { ignoreUnsettled } from '../../common/errors.ts'
-import type { Blog } from '../blog/blog.ts'
-import type { StoreCore } from '../objects/core.ts'
-import type { BlogOptions } from '../open-core.ts'
-import type { StoredSite } from '../site/sites.ts'
-import type { AccountSource } from './account-source.ts'
-import type { Revocations } from './revocations.ts'
-import { openApps } from './apps.ts'
-import { openAuthors } from './authors.ts'
-import { openPasskeys } from './passkeys.ts'
-import { openSessions } from './sessions.ts'
-import { createTokenCache } from './token-access.ts'
-import { openTokens } from './tokens.ts'
+import { ignoreUnsettled } from '../common/errors.ts'
+import type { Blog } from './blog/blog.ts'
+import type { StoreCore } from './objects/core.ts'
+import type { BlogOptions } from './open-core.ts'
+import type { StoredSite } from './site/sites.ts'
+import type { AccountSource } from './accounts/account-source.ts'
+import type { Revocations } from './accounts/revocations.ts'
+import { openApps } from './accounts/apps.ts'
+import { openAuthors } from './accounts/authors.ts'
+import { openPasskeys } from './accounts/passkeys.ts'
+import { openSessions } from './accounts/sessions.ts'
+import { createTokenCache } from './accounts/token-access.ts'
+import { openTokens } from './accounts/tokens.ts'
 
 interface Parts {
   readonly core: StoreCore
