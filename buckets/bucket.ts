@@ -55,6 +55,8 @@ export interface Bucket<T> extends BucketType {
   indexes(value: T): readonly BucketIndex[]
   /** Set if reads should try to complete partial values (`partial.ts`). */
   clearPartial?(value: T): T
+  /** Set if servers hold the value in memory anyway, so that no cache needs to evict it. */
+  readonly isResident?: true
 }
 
 /** The schema version of new writes. All older versions can still be read. */

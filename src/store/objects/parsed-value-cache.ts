@@ -24,6 +24,7 @@ interface Parsed<T> {
 export class ParsedValueCache {
   /** Keyed by bucket type and key. */
   readonly #values: LRUCache<string, Parsed<unknown>>
+  readonly #resident = new Map<string, Parsed<unknown>>()
 
   /** @param bytesMax - limit on the total stored size of the cached values. */
   constructor(bytesMax: number) {
@@ -37,12 +38,13 @@ export class ParsedValueCache {
 
   /** @returns undefined unless this bucket's codec parsed it. */
   get<T>(bucket: Bucket<T>, key: string): Parsed<T> | undefined {
-    const cached = this.#values.get(cacheKey(bucket, key))
+    const cached = (bucket.isResident ? this.#resident : this.#values).get(cacheKey(bucket, key))
     return cached?.bucket === bucket ? (cached as Parsed<T>) : undefined
   }
 
   set<T>(key: string, parsed: Parsed<T>): void {
-    this.#values.set(cacheKey(parsed.bucket, key), parsed)
+    const values = parsed.bucket.isResident ? this.#resident : this.#values
+    values.set(cacheKey(parsed.bucket, key), parsed)
   }
 }
 

@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
+import { redirects as redirectsBucket } from '../../../buckets/sites/redirects.ts'
 import { UnseenRetractionError } from '../../../src/common/errors.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { limits } from '../../../src/common/limits.ts'
@@ -147,4 +148,25 @@ test('rules are stored without the base path, and can be sent back as listed', a
   expect(await redirects.list()).toEqual([rule('/a%2520b', '/posts/b'), rule('/c%3F', '/c%3F')])
   await expect(redirects.set([rule('/d', '/blog/d')], { by })).rejects.toThrow('loop')
   await expect(redirects.set([rule('/blog/*')], { by })).rejects.toThrow('cannot')
+})
+
+test('a server can remove a rule that a command stored with the base path', async () => {
+  const riak = memoryRiak()
+  await (await blogOn(riak)).redirects.set([rule('/blog/old'), rule('/blog/*')], { by })
+  const { redirects } = await blogOn(riak, { url: 'https://blog.example/blog' })
+  expect(await redirects.follow('/missing', '/blog')).toEqual([])
+  for (const { from } of await redirects.list()) await redirects.remove(from, by)
+  expect(await redirects.list()).toEqual([])
+})
+
+test('an unchanged table is not parsed again, however small the cache is', async () => {
+  const blog = await blogOn(memoryRiak(), { cacheBytes: 8_000 })
+  await blog.redirects.set(
+    Array.from({ length: 50 }, (_, at) => rule(`/old/${at}`)),
+    { by },
+  )
+  await blog.redirects.list()
+  using parse = vi.spyOn(redirectsBucket, 'parse')
+  expect(await blog.redirects.list()).toHaveLength(50)
+  expect(parse).not.toHaveBeenCalled()
 })
