@@ -24,10 +24,10 @@ interface ListingCount extends Omit<AuthorCounts, 'authors'> {
   readonly crossposts: readonly PostEntry[]
 }
 
-function addByline(counts: Counts, byline: string): void {
+function addByline(counts: Counts, byline: string, posts = 1): void {
   for (const author of splitByline(byline)) {
     const known = counts.get(author.slug) ?? { ...author, count: 0 }
-    counts.set(author.slug, { ...known, count: known.count + 1 })
+    counts.set(author.slug, { ...known, count: known.count + posts })
   }
 }
 
@@ -49,7 +49,7 @@ export function createAuthorCounter(options: {
   let cached: CachedCount | undefined
 
   async function countListing(): Promise<ListingCount> {
-    const counts: Counts = new Map()
+    const bylines = new Map<string, number>()
     const crossposts: PostEntry[] = []
     let below: string | null = sortKey(clock.nowMs() + 1, '')
     let limit: number = limits.countedBylinesMax
@@ -62,12 +62,14 @@ export function createAuthorCounter(options: {
       if (limit === limits.countedBylinesMax) nextPublicationMs ??= read.nextShowingMs
       for (const { id, version, data } of read.page.entries) {
         if (data?.carries !== undefined) crossposts.push({ ...data, id, revision: version })
-        else addByline(counts, data?.author ?? '')
+        else if (data) bylines.set(data.author, (bylines.get(data.author) ?? 0) + 1)
       }
       isDamaged ||= read.isDamaged
       limit -= read.page.entries.length
       below = read.page.next
     }
+    const counts: Counts = new Map()
+    for (const [byline, posts] of bylines) addByline(counts, byline, posts)
     return { counts, crossposts, isIncomplete: isDamaged || below !== null, nextPublicationMs }
   }
 
