@@ -16,9 +16,10 @@ export async function hasFeed(web: AppContext, listing: string, name: string): P
   return tags.some(({ tag }) => tag === name) || (await findTagRedirect(web, name)) !== undefined
 }
 
-/** Replaces a 404 or 410 with a redirect to the nearest public target. */
+/** Replaces a 404, a 410 or a guessed tag with a redirect to the nearest public target. */
 export async function withRuleRedirect(web: AppContext, path: string, page: Page): Promise<Page> {
-  if (page.status !== 404 && page.status !== 410) return page
+  const isGuess = page.status === 302 && path.startsWith('/tags/')
+  if (page.status !== 404 && page.status !== 410 && !isGuess) return page
   const dependsOn = [...page.dependsOn, redirectsKey]
   let status = 301
   for (const hop of await web.blog.redirects.follow(path, web.links.basePath)) {

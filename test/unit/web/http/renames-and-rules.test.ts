@@ -37,6 +37,18 @@ describe('renaming an author', () => {
       expect((await blog.workingCopies.read(id, 'UTC'))?.values.author).toBe('Cem, Anna')
     for (const rest of ['', '?page=2', '/feed.atom'])
       expect(await visit(app, `/authors/ana${rest}`)).toBe(`301 /authors/anna${rest}`)
+    expect(await visit(app, '/authors/ana-and-ben')).toBe('301 /authors/anna')
+  })
+
+  test.each([
+    ['Parks & Gardens', '"Parks & Gardens"'],
+    ['Ana, Parks & Gardens', 'Ana, Parks \\& Gardens'],
+  ])('joins the parts of a name in %s', async (author, renamed) => {
+    const app = openTestApp()
+    const post = await createPost(app.blog, { author })
+    await rename(app, 'parks', 'Parks & Gardens')
+    expect((await app.blog.posts.read(post.id))?.author).toBe(renamed)
+    expect(await visit(app, '/authors/gardens')).toBe('301 /authors/parks-gardens')
   })
 
   test('does not redirect a name that only drafts had', async () => {
@@ -61,6 +73,45 @@ describe('renaming an author', () => {
     await profiles.change([['author/anna', { image: '' }]], { by })
     expect(profiles.get('author/anna').image).toBe('')
   })
+})
+
+test('a list of authors keeps the pages and suffixes of those who remain', async () => {
+  const app = openTestApp()
+  const { id } = await createPost(app.blog, { author: 'Roy Lee, PhD' })
+  const headers = { 'if-match': '*' }
+  const save = async (authors: unknown[]) =>
+    (await app.send('PATCH', `/api/posts/${id}`, { authors }, { headers })).json()
+  expect(await save(['Roy Lee, PhD'])).toMatchObject({ author: 'Roy Lee, PhD' })
+  expect(await save([{ name: 'Roy Lee' }, 'Cem'])).toMatchObject({ author: 'Roy Lee, PhD, Cem' })
+  expect(await visit(app, '/authors/roy-lee')).toBe('200')
+})
+
+test('renaming a tag moves a section that is only autosaved', async () => {
+  const app = openTestApp()
+  const { id, revision } = await createPost(app.blog, { status: 'draft', tags: [] })
+  const changes = { tags: 'wind, air', section: 'wind' }
+  await app.blog.workingCopies.merge(id, by, { changes, basedOn: [revision] })
+  await app.send('PATCH', '/api/tags/wind', { name: 'gale' })
+  expect((await app.blog.workingCopies.read(id, 'UTC'))?.values.section).toBe('gale')
+})
+
+test('a revision that had lost the tag of its section can be restored', async () => {
+  const app = openTestApp()
+  const post = await createPost(app.blog, { tags: ['a', 'b'], section: 'a' })
+  const path = `/api/posts/${post.id}`
+  const send = (method: string, body: unknown) =>
+    app.send(method, path, body, { headers: { 'if-match': '*' } })
+  const { revision } = (await (await send('PATCH', { tags: ['b'] })).json()) as { revision: string }
+  await send('PATCH', { section: 'b' })
+  const old: unknown = await (await app.send('GET', `${path}/revisions/${revision}`)).json()
+  expect(await (await send('PUT', old)).json()).toMatchObject({ tags: ['b'], section: '' })
+})
+
+test('a rule outranks the guess of a tag', async () => {
+  const app = openTestApp()
+  await createPost(app.blog, { tags: ['sea'] })
+  await setRule(app, '/tags/x/sea', 'https://sea.example/')
+  expect(await visit(app, '/tags/x/sea')).toBe('301 https://sea.example/')
 })
 
 test('undoing a merge of tags restores both profiles and the section', async () => {
