@@ -45,14 +45,17 @@ export async function openDumpDecoder(
       decodeValue: check,
     }
   }
+  const isMixed =
+    (marked !== null || declared.startsWith('utf8')) && decoder.encoding === 'windows-1252'
   return {
     decodeChunk: (chunk) => latin1(chunk).replace(/^\xef\xbb\xbf/, ''),
     decodeHex: latin1,
     decodeValue(value, line) {
       if (!/[\x80-\xff]/.test(value)) return value
       const bytes = Buffer.from(value, 'latin1')
-      return isUtf8(bytes)
-        ? legacyHookDecode(bytes)
+      if (isUtf8(bytes)) return legacyHookDecode(bytes)
+      return isMixed
+        ? decoder.decodeMixed(file.name, line, bytes)
         : check(legacyHookDecode(bytes, encoding), line)
     },
   }

@@ -88,7 +88,7 @@ describe.each(Object.entries(formats))('%s', (name, write) => {
     ['windows-1252 with --encoding', legacy, 'windows-1252'],
     ...(/xml|sql/.test(name) ? declaring : []),
   ])('is imported from %s', async (_label, content, encoding) => {
-    const isListed = encoding !== undefined && content === legacy && /xml|json/.test(name)
+    const isListed = encoding !== undefined && content === legacy && /xml|json|sql/.test(name)
     expect(await importFile(name, content, encoding)).toMatch(
       isListed ? /line \d: .*Caf.* read as Windows-1252$/ : /^$/,
     )
@@ -145,6 +145,14 @@ describe('a database dump', () => {
     const content = bytes(dump(charset, row(1, 'one', value)) + blob)
     expect(await importFile('a.sql', content, encoding)).toBe('')
     expect(await body()).toBe(expected)
+  })
+
+  test('in UTF-8 has only its invalid bytes read as windows-1252', async () => {
+    const content = bytes(dump('utf8mb4', row(1, 'one', "'caf\xc3\xa9 it\x92s'")) + blob)
+    expect(await importFile('a.sql', content, 'windows-1252')).toMatch(
+      /^\S*a.sql, line 4: "café it\uFFFDs", .* Windows-1252$/,
+    )
+    expect(await body()).toBe('café it’s')
   })
 
   test('in latin1 can mix UTF-8 and windows-1252 values', async () => {
