@@ -205,16 +205,16 @@ async function* readPosts(
       const text = `${skippedComments} of its comments exceeded the limit of ${mib} MiB per post`
       listener.noted(post.origin, { kind: 'skipped: comments beyond the per-post limit', text })
     }
+    const { socialImage: stated = '', featuredImageId = '' } = part.post
+    const socialImage = stated === plan.images.get(featuredImageId)?.url ? '' : stated
     yield {
-      post,
+      post: { ...post, socialImage },
       original: { text, syntax: isMarkdown ? 'markdown' : 'html', site: plan.site },
       fields,
       resolveFiles: async (storedBody) => {
         const find = createUploadFinder(oldSite, post.body, storedBody)
         const resolved = await resolveFiles(post.body, find, inline, plan)
-        const { socialImage = '', featuredImageId = '' } = part.post
-        const isCover = socialImage === plan.images.get(featuredImageId)?.url
-        return withSocialImage(resolved, isCover ? '' : socialImage, oldSite)
+        return withSocialImage(resolved, socialImage, oldSite)
       },
       comments: (id) =>
         readComments(comments, { ...post, id }, options.zone, (note) =>

@@ -24,7 +24,11 @@ export function keepGuesses(
     post.dateSource === 'mtime' || earlierReadings.includes(existing.publishedAt ?? '')
   const { socialImage = '' } = existing
   const isStored = (url = ''): boolean => parseMediaId(url) !== undefined
-  const keepsImage = !!post.socialImage && isStored(socialImage) && !isStored(wanted.socialImage)
+  const keepsImage =
+    !!post.socialImage &&
+    isStored(socialImage) &&
+    !isStored(wanted.socialImage) &&
+    fileNameFromUrl(socialImage) === fileNameFromUrl(post.socialImage)
   return {
     ...wanted,
     body: reuseStoredMedia(existing.body, wanted.body),

@@ -1,5 +1,6 @@
 /** Bylines, profiles, sections and search fields from sources other than Ghost. */
 
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 
@@ -114,6 +115,22 @@ describe('front matter', () => {
     await load({ 'pond.md': post('lastmod: 2019-01-01\ntags: [Sea]') })
     await load({ 'pond.md': post('lastmod: 2019-01-01\ncategories: [Sea]') })
     expect(await pond()).toMatchObject({ section: 'sea', updatedAt: '2020-01-02T00:00:00.000Z' })
+  })
+
+  test('control characters and excess length in search fields and sections lose no post', async () => {
+    const long = `"a\\x01${'İ'.repeat(600)}"`
+    await load({
+      'pond.md': post(`meta_title: ${long}\nseo_description: "b\\0c"\ncategory: ${long}`),
+    })
+    const { metaTitle, metaDescription, section, tags } = await pond()
+    expect([metaTitle, metaDescription, section]).toEqual([`a${'İ'.repeat(298)}…`, 'bc', tags[0]])
+  })
+
+  test('a stored social image stays while its file is missing', async () => {
+    await load({ 'pond.md': post('cover: https://a.test/a.png\nog_image: b.png'), 'b.png': png })
+    rmSync(join(root, 'b.png'))
+    await load({})
+    expect((await pond()).socialImage).toMatch(/^\/media\/b-/)
   })
 
   test('reads canonical_link', async () => {
@@ -261,6 +278,9 @@ describe('WordPress', () => {
       _thumbnail_id: '9',
     }
     const notes = await load({ 'a.xml': wxr(meta), 'uploads/b.png': png }, 'a.xml')
+    // The stored image stays while its file is missing.
+    rmSync(join(root, 'uploads'), { recursive: true })
+    await load({}, 'a.xml')
     expect(await pond()).toMatchObject({
       section: 'sea',
       socialImage: expect.stringMatching(/^\/media\/b-/),

@@ -1,5 +1,6 @@
 /** What a Ghost import keeps besides the text of posts, and what it reports instead. */
 
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -47,9 +48,19 @@ const pier = '__GHOST_URL__/content/images/pier.png'
 async function importSite(
   data: object,
   files: Record<string, string> = {},
-  { path = '', name = 'blog.ghost.2024.json', oldSite = '', isDryRun = false } = {},
+  {
+    path = '',
+    name = 'blog.ghost.2024.json',
+    oldSite = '',
+    isDryRun = false,
+    hasImage = true,
+  } = {},
 ): Promise<string> {
-  writeInto(root, { [name]: ghost(data), 'content/images/pier.png': png, ...files })
+  writeInto(root, {
+    [name]: ghost(data),
+    ...(hasImage && { 'content/images/pier.png': png }),
+    ...files,
+  })
   const opened = await openImport(join(root, path), {
     format: undefined,
     html: 'markdown',
@@ -181,6 +192,45 @@ test('only the authors and public tags of published posts get profiles', async (
   expect(report).toContain('ana: users.website, users.profile_image')
   expect(report).toContain('b: users.bio, users.profile_image')
 })
+
+test.each(['https://[bad/x.png', `https://a.example/${'x'.repeat(3_000)}.png`])(
+  'an invalid image, link or SEO field costs only itself (%#)',
+  async (url) => {
+    const long = `a\u0001${'İ'.repeat(600)}`
+    const report = await importSite({
+      posts: [post('tides', { og_image: url, meta_title: long, meta_description: long })],
+      users: [{ id: 'u', name: 'Ana', bio: 'Sails', profile_image: url, website: url }],
+      posts_authors: [{ post_id: 'tides', author_id: 'u' }],
+      tags: [{ id: 't', name: long, slug: 't' }],
+      posts_tags: [{ post_id: 'tides', tag_id: 't' }],
+    })
+    const { socialImage, section, tags, metaTitle } = await postAt(blog, 'tides')
+    expect([socialImage, section, metaTitle]).toEqual([undefined, tags[0], `a${'İ'.repeat(298)}…`])
+    expect(blog.profiles.get('author/ana')).toMatchObject({
+      description: 'Sails',
+      image: '',
+      links: [],
+    })
+    expect(report.split(url.slice(0, 18))).toHaveLength(3)
+    expect(report).toMatch(/website|links/)
+  },
+)
+
+test.each([pier, 'https://old.example/content/images/pier.png'])(
+  'the stored social image %s stays while its file is missing, until the source names another',
+  async (url) => {
+    const importImage = async (og_image: string, hasImage = false) => {
+      const data = { posts: [post('tides', { og_image })] }
+      await importSite(data, {}, { oldSite: 'old.example', hasImage })
+      return (await postAt(blog, 'tides')).socialImage
+    }
+    const stored = await importImage(url, true)
+    expect(stored).toMatch(/^\/media\/pier-/)
+    rmSync(join(root, 'content'), { recursive: true })
+    expect(await importImage(url)).toBe(stored)
+    expect(await importImage('https://cdn.example/new.png')).toBe('https://cdn.example/new.png')
+  },
+)
 
 test('keeps the primary tag and SEO fields, and names what is left without its values', async () => {
   const button = { type: 'button', buttonText: 'Buy', buttonUrl: 'https://shop.example' }
