@@ -178,11 +178,15 @@ export function readFlags(metadata: MetadataTable): Flags {
   }
 }
 
+const normalizedTables = new WeakMap<MetadataTable, MetadataTable>()
+
 /** Strips `-`, `_` and spaces from keys, so that `publish_date`, `publish-date` and `publishDate` are equivalent. */
 export function normalizeKeys(metadata: MetadataTable): MetadataTable {
-  return deriveTable(
-    metadata,
-    [...metadata].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]),
+  return normalizedTables.getOrInsertComputed(metadata, () =>
+    deriveTable(
+      metadata,
+      [...metadata].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]),
+    ),
   )
 }
 
