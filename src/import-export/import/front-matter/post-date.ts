@@ -10,6 +10,7 @@ import { truncate } from '../text/plain-text.ts'
 import { isTable, type MetadataTable } from './parse-metadata.ts'
 import { readNames } from './accessors.ts'
 import { normalizeKeys } from './publication.ts'
+import { peek } from './watched-table.ts'
 import type { FileTimes } from '../source/source-folder.ts'
 
 /** Date keys, without `-` and `_`. */
@@ -49,6 +50,8 @@ export interface PostDate {
   /** The local time in ISO 8601 without a zone. Absent if only the file's time is known. */
   readonly localTime?: string
   readonly hasNoZone?: boolean
+  /** As the front matter has it. */
+  readonly text?: string
 }
 
 type DateField = Readonly<Record<'name' | 'text', string>>
@@ -58,27 +61,28 @@ export function findDateField(metadata: MetadataTable): DateField | undefined {
   return listDateFields(metadata, dateKeys)[0]
 }
 
+/** No field counts as used yet, because only one of them is chosen. */
 function listDateFields(metadata: MetadataTable, names: readonly string[]): readonly DateField[] {
   const plain = normalizeKeys(metadata)
   return names.flatMap((name) => {
-    const field = plain.get(name)
+    const field = peek(plain, name)
     // Material for MkDocs has `date: { created: …, updated: … }`.
-    const value = isTable(field) ? field.get('created') : field
+    const value = isTable(field) ? peek(field, 'created') : field
     // In Jekyll and on dev.to, `published` is a boolean.
     const isDate = typeof value === 'string' && !/^(?:true|false|yes|no)$/i.test(value.trim())
     return isDate ? [{ name, text: value }] : []
   })
 }
 
-/** Returns the modification date from the front matter, in ISO 8601 UTC. */
+/** Returns the modification date from the front matter. */
 export function readModifiedDate(
   metadata: MetadataTable,
   conventions: DateConventions,
-): string | undefined {
+): PostDate | undefined {
   const dates = listDateFields(metadata, modifiedDateKeys).map((field) =>
     parseDateField(field, conventions, []),
   )
-  return dates.find((date) => date !== undefined)?.publishedAt ?? undefined
+  return dates.find((date) => date !== undefined)
 }
 
 /** Returns the date in the file's path, or failing that, in its permalink. */
@@ -105,7 +109,8 @@ export function resolvePostDate(
   const { nowMs } = file
   for (const field of listDateFields(metadata, dateKeys)) {
     const date = resolveDateKeyword(field.text, file, nowMs) ?? parseDateField(field, file, notes)
-    if (date !== undefined) return applyPublishDate(date, metadata, nowMs, file, notes)
+    if (date !== undefined)
+      return applyPublishDate({ ...date, text: field.text }, metadata, nowMs, file, notes)
   }
   const pathDate =
     dateFromLocation(metadata, path) ?? dateFromUrlFields(metadata, ['aliases', 'redirect_from'])
@@ -163,7 +168,7 @@ function parseDateField(
   }
   const { localTime, isLocal: hasNoZone } = date
   const zoned = hasNoZone ? toUtc(localTime, conventions.zone) : undefined
-  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', localTime, hasNoZone }
+  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', localTime, hasNoZone, text }
 }
 
 function toUtc(localTime: string, zone: string | undefined): string | undefined {

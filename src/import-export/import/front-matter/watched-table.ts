@@ -30,6 +30,10 @@ class WatchedTable extends Map<string, MetadataValue> {
 export const watchTable = (table: MetadataTable, fields: SourceFields): MetadataTable =>
   new WatchedTable(table, fields, '')
 
+/** Reads a value without recording it. */
+export const peek = (table: MetadataTable, name: string): MetadataValue | undefined =>
+  Map.prototype.get.call(table, name) as MetadataValue | undefined
+
 /** Builds a changed copy of `source`, whose reads count as those of `source`. */
 export const deriveTable = (source: MetadataTable, entries: Entries): MetadataTable =>
   source instanceof WatchedTable

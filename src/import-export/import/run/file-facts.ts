@@ -42,6 +42,9 @@ export const nameFacts = (post: Named): readonly string[] => [
 export const listFolders = (folder: string): readonly string[] =>
   folder === dirname(folder) ? [folder] : [folder, ...listFolders(dirname(folder))]
 
+const hashFolders = (folder: string): readonly string[] =>
+  listFolders(folder).map((each) => toHash(`folder ${each}`))
+
 export class FileFacts {
   /** The absolute path of the imported folder. */
   readonly #root: string | undefined
@@ -50,6 +53,7 @@ export class FileFacts {
   /** The ids of records with a single fact, as 0.7.0 wrote them. */
   readonly #single = new Set<string>()
   readonly #folders = new Map<string, Promise<ReadonlyMap<string, string>>>()
+  readonly #folderHashes = new Map<string, readonly string[]>()
   readonly unsaved: string[] = []
 
   constructor(root: string | undefined) {
@@ -73,8 +77,10 @@ export class FileFacts {
     return sources.map((source) => ({ id: derivedId(source), postId: '', source }))
   }
 
-  #note(id: string, facts: readonly string[]): void {
-    const fresh = facts.map(toHash).filter((each) => !this.#hashes.get(id)?.includes(each))
+  #note(id: string, facts: readonly string[], hashes: readonly string[] = []): void {
+    const fresh = [...facts.map(toHash), ...hashes].filter(
+      (each) => !this.#hashes.get(id)?.includes(each),
+    )
     if (fresh.length === 0) return
     const line = [id, ...fresh].join(' ')
     this.#add(line)
@@ -85,12 +91,10 @@ export class FileFacts {
   noteFile(id: string, post: SourcePost, date: string | null): void {
     if (post.textHash === undefined) return
     const path = this.#root && post.localKey && join(this.#root, post.localKey)
-    this.#note(id, [
-      textFact(post),
-      ...nameFacts(post),
-      post.dateSource === 'mtime' ? guessFact(date) : dateFact(post),
-      ...(path ? [`file ${path}`, ...listFolders(dirname(path)).map((it) => `folder ${it}`)] : []),
-    ])
+    const dated = post.dateSource === 'mtime' ? guessFact(date) : dateFact(post)
+    const facts = [textFact(post), ...nameFacts(post), dated, ...(path ? [`file ${path}`] : [])]
+    const folders = path ? this.#folderHashes.getOrInsertComputed(dirname(path), hashFolders) : []
+    this.#note(id, facts, folders)
   }
 
   /** For a post whose file is unknown, as after a restore. @param fields - undefined unless it was imported. */
@@ -109,6 +113,12 @@ export class FileFacts {
   /** Whether the post was ever imported with the file's title and text. */
   hasContent(id: string, post: SourcePost | undefined): boolean {
     return post !== undefined && this.has(id, titleFact(post)) && this.has(id, textFact(post))
+  }
+
+  /** Like `hasContent`, as proof of a move. Images without a text also need the date: many folders have a `cover.jpg`. */
+  isExact(id: string, post: SourcePost): boolean {
+    const isTelling = post.body.trim() !== '' || (!!post.textHash && this.has(id, dateFact(post)))
+    return isTelling && this.hasContent(id, post)
   }
 
   read(

@@ -48,6 +48,9 @@ test.each([
   ['status: evergreen', 'status (1)'],
   ['lang: not a language', 'lang (1)'],
   ['date: 2020-01-02\nlastmod: soon', 'lastmod (1)'],
+  ['date: 2020-01-02\npublishDate: 2020-01-02\ncreated: 2019-01-01', 'created (1)'],
+  ['date: 2020-01-02\npublishDate: 2099-01-01', 'date (1)'],
+  ['date: Last Modified\ncreated: 2019-01-01', 'created (1)'],
   ['cover: {image: missing.png, alt: Newt}', 'cover.alt (1), cover.image (1)'],
   ['audio: https://a.example/a.mp3\nvideo: https://a.example/b.mp4', 'video (1)'],
 ])('the report names what is unused of %j', async (fields, line) => {
@@ -79,6 +82,16 @@ link: https://a.example/other
 cover: {image: "https://a.example/a.png", alt: Newt, caption: At dusk, credit: Bo}`
   expect((await report({ ...site, [path]: post(fields) }))[0]).toBe('mood (1)')
 })
+
+test.each(['content/a.md', 'content/posts/a.md'])(
+  '%s reports the dates that lose',
+  async (path) => {
+    const dates =
+      'date: 2020-01-02\npublishDate: 2020-01-03\nlastmod: 2020-01-04\nupdated: 2020-01-05'
+    const [line] = await report({ 'hugo.toml': 'title = "A"', [path]: post(dates) })
+    expect(line).toBe('lastmod (1), publishdate (1)')
+  },
+)
 
 test('a repeated import counts the posts of each field, and the summary omits rare names', async () => {
   const many = Array.from({ length: 300 }, (_, n) => `field${n}: x`).join('\n')
