@@ -42,7 +42,7 @@ export const wordpress: CmsAdapter = {
     (table !== 'comments' || !/spam|trash/.test(row.get('comment_approved') ?? '')) &&
     (table !== 'usermeta' || row.get('meta_key') === 'description') &&
     settings.test(row.get('option_name') ?? 'home'),
-  // Of other meta, the report needs only the name and whether it is empty.
+  // The report needs only the names of other meta, and whether they are empty.
   shorten: (table, row) =>
     table === 'postmeta' && row.get('meta_value') && !isWantedMeta(row.get('meta_key') ?? '')
       ? new Map([...row, ['meta_value', '?']])
