@@ -24,7 +24,7 @@ const profileShape = z
 const redirectShape = z.object({
   from: z.string(),
   to: z.string(),
-  status: z.literal([301, 302]),
+  status: z.literal([301, 302]).default(301),
   version: z.string().optional(),
 })
 

@@ -51,6 +51,16 @@ describe('renaming an author', () => {
     expect(await visit(app, '/authors/gardens')).toBe('301 /authors/parks-gardens')
   })
 
+  test('renames the linked account, so that its new posts have the new name', async () => {
+    const app = openTestApp()
+    const { authors, profiles } = app.blog
+    await authors.add({ name: 'zoe', role: 'author', displayName: 'Zoë Müller' }, by)
+    await createPost(app.blog, { author: 'Zoë Müller' })
+    await profiles.change([['author/zoë-müller', { account: 'zoe' }]], { by })
+    await rename(app, 'zoë-müller', 'Zoë Berg')
+    expect((await authors.read('zoe'))?.displayName).toBe('Zoë Berg')
+  })
+
   test('does not redirect a name that only drafts had', async () => {
     const app = openTestApp()
     await createPost(app.blog, { author: 'Pen Name' })
@@ -110,7 +120,8 @@ test('a revision that had lost the tag of its section can be restored', async ()
 test('a rule outranks the guess of a tag', async () => {
   const app = openTestApp()
   await createPost(app.blog, { tags: ['sea'] })
-  await setRule(app, '/tags/x/sea', 'https://sea.example/')
+  const redirects = [{ from: '/tags/x/sea', to: 'https://sea.example/' }]
+  await app.send('PATCH', '/api/redirects', { redirects }, { token: adminToken })
   expect(await visit(app, '/tags/x/sea')).toBe('301 https://sea.example/')
 })
 
