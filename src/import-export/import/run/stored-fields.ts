@@ -58,6 +58,14 @@ export function isUnrevised(
   return isSame({ ...next, ...ignored }, { ...last, ...ignored })
 }
 
+/** The metadata that is still as it was imported. */
+export function pickUnedited(last: PostFields, current: PostFields): Partial<PostFields> {
+  const names = postFieldNames.filter(
+    (name) => name in metadata && isSameJson(last[name], current[name]),
+  )
+  return Object.fromEntries(names.map((name) => [name, current[name]]))
+}
+
 /** Approximates a merge: each field that an import changes replaces the current one. */
 export function applyChanges(last: PostFields, next: PostFields, current: PostFields): PostFields {
   const changed = postFieldNames.filter((name) => !isSameJson(last[name], next[name]))

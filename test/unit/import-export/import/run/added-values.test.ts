@@ -138,10 +138,11 @@ describe.each(['this', 'another'])('after an import by %s release', (release) =>
       await importOld()
       await edit(input)
       const { updatedAt } = await read()
-      for (const isDryRun of [true, false, false])
-        expect((await run(added, {}, isDryRun)).notes).toContain(
-          'metaTitle, metaDescription, socialImage may',
-        )
+      for (const isDryRun of [true, false, false]) {
+        const { notes } = await run(added, {}, isDryRun)
+        expect(notes).toContain('metaTitle, metaDescription, socialImage may')
+        expect(notes).toContain(`" (${Object.keys(input).join()}): restore`)
+      }
       const post = await read()
       expect(post).toMatchObject({ ...input, section: 'sea', author: added.author, updatedAt })
       expect(Object.keys(search).filter((name) => name in post)).toEqual([])
@@ -168,6 +169,7 @@ describe.each(['this', 'another'])('after an import by %s release', (release) =>
     for (const isDryRun of [true, false]) {
       const report = await run({ ...added, socialImage: '' }, tables, isDryRun)
       expect(report).toMatchObject({ profiles: 0, conflicts: 0 })
+      expect(report.notes).toContain('"Ferry" (tags, author): restore')
       expect(report.notes).toMatch(/profiles: author\/ana: .*\n.*profiles: tag\/sea/)
     }
     expect(await read()).toMatchObject({ author: 'Anonymous', tags: ['ocean'], conflicts: [] })
