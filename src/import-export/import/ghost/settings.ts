@@ -9,18 +9,21 @@ import type { GhostExport } from './ghost-export.ts'
 import { listFields } from './unused-fields.ts'
 
 const injections = ['codeinjection_head', 'codeinjection_foot', 'ghost_head', 'ghost_foot']
-const usedSettings = `title description logo navigation locale lang default_locale timezone active_timezone permalinks is_private ${injections.join(' ')}`
+const usedSettings = `locale lang default_locale timezone active_timezone permalinks is_private ${injections.join(' ')}`
 const usedTables = 'posts posts_meta posts_tags posts_authors tags users settings'
 
 /** @param moveLink - returns undefined for a link that would not work here. */
 export function readSettings(
-  { settings, tables }: GhostExport,
+  { settings, tables, isPasswordProtected }: GhostExport,
   moveLink: (url: string) => string | undefined,
   resolve: (url: string) => Promise<ResolvedImage>,
   listener: SourceListener,
 ): SourceSettings {
+  const adopted = isPasswordProtected ? [] : ['title', 'description', 'logo', 'navigation']
+  const read = (name: string): string => (adopted.includes(name) && settings.get(name)) || ''
+  const used = [usedSettings, ...adopted].join(' ')
   const notes = [
-    ...listFields('settings.', Object.fromEntries(settings), usedSettings).listNotes(),
+    ...listFields('settings.', Object.fromEntries(settings), used).listNotes(),
     ...listFields('tables.', tables, usedTables).listNotes(),
   ]
   for (const name of injections.filter((each) => settings.get(each)?.trim()))
@@ -28,7 +31,7 @@ export function readSettings(
       kind: 'skipped: code injection',
       text: `the site's ${name}: add it to a template`,
     })
-  const menu = asArray(tryParseJson(settings.get('navigation') ?? '')).flatMap((item, index) => {
+  const menu = asArray(tryParseJson(read('navigation'))).flatMap((item, index) => {
     const text = stringFields(item)
     const url = moveLink(text('url'))
     if (
@@ -45,9 +48,9 @@ export function readSettings(
     return []
   })
   for (const note of notes) listener.noted('settings', note)
-  const [title, tagline] = [settings.get('title'), settings.get('description')]
+  const [title, tagline] = [read('title'), read('description')]
   return {
     values: { ...(title && { title }), ...(tagline && { tagline }), ...(menu[0] && { menu }) },
-    resolveLogo: () => resolve(settings.get('logo') ?? ''),
+    resolveLogo: () => resolve(read('logo')),
   }
 }

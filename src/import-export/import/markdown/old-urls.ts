@@ -12,7 +12,14 @@ import type { RedirectRule } from '../source/redirect-rule.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
 import { planRedirects } from '../source/plan-redirects.ts'
 import type { Note } from '../text/notes.ts'
-import { toAlias, withBasePath, withoutBasePath, type OldSiteUrl } from '../text/old-site.ts'
+import {
+  builtInPath,
+  isAliasPath,
+  toAlias,
+  withBasePath,
+  withoutBasePath,
+  type OldSiteUrl,
+} from '../text/old-site.ts'
 import { postPath } from '../text/slugs.ts'
 
 export interface PostWithUrls extends Pick<SourcePost, 'kind' | 'slug' | 'status' | 'aliases'> {
@@ -31,10 +38,6 @@ interface Claim {
   /** Whether to report it if the path leads elsewhere. */
   readonly isReported: boolean
 }
-
-/** The blog serves these paths without looking for a redirect. */
-const builtInPath =
-  /^(?:|archive(?:\/\d{4}(?:\/\d\d)?)?|search|subscribe|tags|(?:tags|authors)\/[^/]+|(?:admin|api)(?:\/.*)?)$/i
 
 export class OldUrls {
   /** The rules that did not become aliases. */
@@ -177,8 +180,7 @@ export class OldUrls {
         kind: lostUrls.unknown,
         text: `${url}: a post can have ${limits.aliasesMax} old URLs`,
       }
-    if (alias.length > limits.aliasCharsMax || /\p{Cc}|(?:^|\/)\.\.?(?:\/|$)/u.test(alias))
-      return { kind: lostUrls.unknown, text: `${url} is not a valid path` }
+    if (!isAliasPath(alias)) return { kind: lostUrls.unknown, text: `${url} is not a valid path` }
     this.#owners.set(alias, post)
     this.#aliases.set(post.path, [...aliases])
     return undefined

@@ -123,7 +123,7 @@ export function indexAuthors(entries: readonly ProfileEntry[]): FindAuthor {
 
 export type FindAuthor = (key: string, path: string) => string | undefined
 
-/** @param shown - the profiles that the posts can show. */
+/** @param shown - the names that the posts have. The run reports the profiles that no published post shows. */
 export function planProfiles(
   entries: readonly ProfileEntry[],
   shown: ReadonlySet<string>,
@@ -131,19 +131,18 @@ export function planProfiles(
   listener: SourceListener,
 ): { readonly profiles: readonly SourceProfile[]; readonly redirects: readonly Redirect[] } {
   const redirects: Redirect[] = []
-  const profiles = entries.flatMap((entry): SourceProfile[] => {
+  const profiles = entries.map((entry): SourceProfile => {
     const { group, key, path } = entry
     const isAuthor = group === 'authors'
     const whole = new Map([[group, entry.table]])
     const used = new SourceFields(flattenFields(whole), /\.(?:id|key|slug|layout|date|draft)$/)
     const table = getTable(watchTable(whole, used), group) ?? entry.table
     const title = readName({ ...entry, table })
-    const tags = [key, title].map((text) => `tag/${importTagKey(text)}` as const)
+    const tags = [`tag/${importTagKey(key)}`, `tag/${importTagKey(title)}`] as const
     const name = isAuthor
       ? (`author/${importAuthorKey(title)}` as const)
-      : tags.find((tag) => shown.has(tag))
-    if (name === undefined || !shown.has(name)) return []
-    if (isAuthor && !shown.has(`author/${importAuthorKey(key)}`))
+      : (tags.find((tag) => shown.has(tag)) ?? tags[0])
+    if (isAuthor && shown.has(name) && !shown.has(`author/${importAuthorKey(key)}`))
       redirects.push(...redirectAuthor(key, title))
     const text = used.useIf(
       (value) => !/\{[{%]/.test(value),
@@ -164,7 +163,7 @@ export function planProfiles(
       description: /\{[{%]/.test(text) ? '' : text,
       links: links.map(({ link }) => link),
     }
-    return [{ name, fields, identities, resolveImage: () => resolve(image, path) }]
+    return { name, fields, identities, resolveImage: () => resolve(image, path) }
   })
   return { profiles, redirects }
 }

@@ -81,7 +81,7 @@ export async function openOldBlog(
       const zone = chooseZone(blog, found.timeZone)
       return {
         ...found,
-        profiles: profiles.list(plan, (url) => resolveImage(url, oldSite)),
+        profiles: profiles.list(plan, (url) => resolveImage(url, oldSite), listener),
         posts: () => readPosts(read(blog), plan, { ...options, zone }, oldSite, listener),
       }
     },

@@ -3,16 +3,14 @@
 import { autop } from '../html/autop.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import { convertPostHtml } from '../html/post-html.ts'
-import type { ResolvedImage, SourceProfile } from '../source/import-source.ts'
-import { importAuthorKey, importTagKey, toProfileLinks } from '../source/profiles.ts'
+import type { ResolvedImage, SourceListener, SourceProfile } from '../source/import-source.ts'
+import { importAuthorKey, importTagKey, toProfileLinks, unusedProfile } from '../source/profiles.ts'
 import { sanitizeText } from '../text/plain-text.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
 import type { PostPlan } from './post-plan.ts'
-import { isTag } from './source-post.ts'
 
 export class OldProfiles {
   readonly #records: Extract<OldRecord, { kind: 'author' | 'term' }>[] = []
-  readonly #tags = new Set<string>()
   readonly #logins = new Set<string>()
 
   add(record: Extract<OldRecord, { kind: 'author' | 'term' }>): void {
@@ -20,19 +18,24 @@ export class OldProfiles {
       this.#records.push(record)
   }
 
-  addPost({ author = '', authors = [], terms = [] }: OldPost): void {
+  addPost({ author = '', authors = [] }: OldPost): void {
     for (const { name, slug = '' } of authors.length > 0 ? authors : [{ name: author }])
       this.#logins.add(name).add(slug)
-    for (const { name } of terms.filter(isTag)) this.#tags.add(name)
   }
 
-  /** Only the profiles that a post can show, because a database also describes subscribers. */
-  list(plan: PostPlan, resolve: (url: string) => Promise<ResolvedImage>): readonly SourceProfile[] {
-    const tags = new Set([...this.#tags].map((name) => importTagKey(htmlToLine(name))))
+  /** Omits users without posts, because a subscriber may have an author's name. */
+  list(
+    plan: PostPlan,
+    resolve: (url: string) => Promise<ResolvedImage>,
+    listener: SourceListener,
+  ): readonly SourceProfile[] {
     return this.#records.flatMap((record): SourceProfile[] => {
       const text = htmlToLine(record.name)
       const isTerm = record.kind === 'term'
-      if (isTerm ? !tags.has(importTagKey(text)) : !this.#logins.has(record.login)) return []
+      if (!isTerm && !this.#logins.has(record.login)) {
+        listener.noted(record.login, unusedProfile)
+        return []
+      }
       const { login = '', email = '', website = '', imageId = '' } = isTerm ? {} : record
       const html = autop(sanitizeText(record.description ?? '', []))
       return [

@@ -15,6 +15,7 @@ import {
 } from '../text/slugs.ts'
 import type { MovedUrls } from '../source/moved-links.ts'
 import {
+  isAliasPath,
   parseOldSiteUrl,
   toAlias,
   toLinkPrefix,
@@ -179,11 +180,6 @@ export class PostPlan implements MovedUrls {
 }
 
 type PlannedPost = Pick<SourcePost, 'kind' | 'slug' | 'status'> & { aliasCount: number }
-
-const isAliasPath = (path: string): boolean =>
-  path !== '' &&
-  path.length <= limits.aliasCharsMax &&
-  !/\p{Cc}|(?:^|\/)\.{1,2}(?:\/|$)/u.test(path)
 
 export type IdAndSlug = Pick<SourcePost, 'id' | 'slug'>
 

@@ -1,25 +1,34 @@
 /** Adds a source's profiles and redirect rules. Whatever was set, cleared or removed in the blog stays so. */
 
 import { isSameJson } from '../../../../buckets/canonical-json.ts'
+import { authorKey, slugify } from '../../../../buckets/names.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { authorPath } from '../../../../buckets/sites/listing-paths.ts'
-import type { Redirect, RedirectEntry } from '../../../../buckets/sites/redirects.ts'
+import {
+  followRedirects,
+  toRulePath,
+  type Redirect,
+  type RedirectEntry,
+} from '../../../../buckets/sites/redirects.ts'
 import { profileId, type Profile, type ProfileName } from '../../../../buckets/sites/profiles.ts'
 import { limits } from '../../../common/limits.ts'
+import { decodeUri } from '../../../common/encoding/text.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import {
   lostUrls,
   SourceError,
   type ImportPlan,
+  type SourcePost,
   type SourceProfile,
 } from '../source/import-source.ts'
-import { listProfileNames } from '../source/profiles.ts'
+import { listProfileNames, unusedProfile } from '../source/profiles.ts'
+import { extractPath, postPath } from '../text/slugs.ts'
 import type { ImportMedia } from './import-media.ts'
 import type { ImportTarget } from './import-target.ts'
 import { describeError, isItemError } from './item-errors.ts'
 import type { ReportBuilder } from './report-builder.ts'
 
-const skipped = 'skipped: profiles'
+const skipped = unusedProfile.kind
 const full = `the table is full (${limits.siteTableBytesMax} bytes): remove some entries and import again`
 
 export class SourceTables {
@@ -27,8 +36,10 @@ export class SourceTables {
   readonly #target: ImportTarget
   readonly #media: ImportMedia
   readonly #tally: ReportBuilder
-  /** The source's authors and tags, and whether one of its posts still has them in the blog. */
-  readonly #isInUse = new Map<ProfileName, boolean>()
+  /** The authors and tags of the source's posts that are published in the blog. */
+  readonly #inUse = new Set<ProfileName>()
+  /** The path in the blog of each post, by its planned path and its old ones. Empty if it is not published. */
+  readonly #paths = new Map<string, string>()
 
   constructor(blog: Blog, target: ImportTarget, media: ImportMedia, tally: ReportBuilder) {
     this.#blog = blog
@@ -37,10 +48,16 @@ export class SourceTables {
     this.#tally = tally
   }
 
-  /** Call with each post as the source has it, and as the blog has it. */
-  noteNames({ author, tags }: Pick<PostFields, 'author' | 'tags'>, isInUse: boolean): void {
-    for (const name of listProfileNames(author, tags))
-      if (isInUse || !this.#isInUse.has(name)) this.#isInUse.set(name, isInUse)
+  /** Call before each post is saved, which may fail, and again with the post as the blog has it. */
+  notePost({ kind, slug, aliases }: SourcePost, saved?: PostFields): void {
+    const isPublic = saved?.status === 'published'
+    const path = isPublic ? postPath(saved.kind, saved.slug) : ''
+    this.#paths.set(extractPath(postPath(kind, slug)), path)
+    for (const alias of aliases)
+      if (!/^(?:posts|pages)\/[^/]+$/.test(alias) && !this.#paths.get(alias))
+        this.#paths.set(alias, path)
+    if (isPublic)
+      for (const name of listProfileNames(saved.author, saved.tags)) this.#inUse.add(name)
   }
 
   /** Call after the posts. */
@@ -62,8 +79,21 @@ export class SourceTables {
   async #saveRules(redirects: readonly Redirect[]): Promise<void> {
     if (redirects.length === 0) return
     const lost = new Map<string, string>()
+    const isPublic = await this.#readTargets()
+    const all = [...redirects, ...(await this.#target.read((blog) => blog.redirects.list()))]
+    const byPath = new Map(all.map((rule) => [toRulePath(rule.from), rule]))
+    const kept = redirects.flatMap((rule) => {
+      const [, path = '', rest = ''] = /^(\/[^?#]*)(.*)/s.exec(rule.to) ?? []
+      const later = followRedirects((id) => byPath.get(id), path) ?? []
+      const found = [rule, ...later].map(({ to }) => isPublic(to))
+      const moved = path && this.#paths.get(extractPath(path))
+      if (found.includes(true) || !found.includes(false))
+        return [moved ? { ...rule, to: moved + rest } : rule]
+      lost.set(rule.from, 'its target is not published in this blog')
+      return []
+    })
     const planned = await this.#target.addToTable((write) =>
-      this.#blog.redirects.set(redirects, write, ({ from }, error) =>
+      this.#blog.redirects.set(kept, write, ({ from }, error) =>
         lost.set(from, describeError(error)),
       ),
     )
@@ -71,6 +101,31 @@ export class SourceTables {
       if (fits) this.#tally.counts.rules++
       else lost.set((entry as RedirectEntry).target.value?.from ?? '', full)
     for (const [from, text] of lost) this.#tally.noted(from, { kind: lostUrls.rules, text })
+  }
+
+  /** @returns whether a URL shows a published post. Undefined unless it is an imported post's, an author's or a tag's. */
+  async #readTargets(): Promise<(url: string) => boolean | undefined> {
+    const [tags, former, { authors }] = await this.#target.read((blog) =>
+      Promise.all([blog.listings.tags(), blog.tagRedirects(), blog.listings.authors()]),
+    )
+    // The server also finds a tag by its plain spelling, or without its parents.
+    const loosen = (name: string): string =>
+      name.replace(/(?<=^tag\/)(?:.*\/)?(.+)/, (_, last: string) => slugify(last) || last)
+    const keys = [...tags.map(({ tag }) => tag), ...former.keys()]
+    const names = [
+      ...keys.map((key) => `tag/${key}`),
+      ...authors.map(({ slug }) => `author/${slug}`),
+    ]
+    const shown = new Set([...this.#inUse, ...names].map(loosen))
+    return (url) => {
+      const [, kind, key = ''] = /^\/(author|tag)s\/([^/?#*]+)/.exec(url) ?? []
+      if (kind !== undefined)
+        return shown.has(
+          loosen(`${kind}/${kind === 'tag' ? decodeUri(key) : authorKey(decodeUri(key))}`),
+        )
+      const path = url.startsWith('/') ? this.#paths.get(extractPath(url)) : undefined
+      return path === undefined ? undefined : path !== ''
+    }
   }
 
   async #saveProfiles(profiles: readonly SourceProfile[]): Promise<void> {
@@ -108,9 +163,8 @@ export class SourceTables {
     const { url, files, notes } = await profile.resolveImage()
     const values = Object.entries({ ...profile.fields, image: url })
     const filled = values.filter(([, value]) => value.length > 0)
-    if (filled.length > 0 && this.#isInUse.get(name) === false) {
-      const text = 'its posts were not imported, were removed or no longer have this name'
-      this.#tally.noted(name, { kind: skipped, text })
+    if (filled.length > 0 && !this.#inUse.has(name)) {
+      this.#tally.noted(name, unusedProfile)
       return { name }
     }
     for (const note of notes) this.#tally.noted(name, note)

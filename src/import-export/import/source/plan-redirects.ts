@@ -9,6 +9,7 @@
 import { followRedirects, toRulePath, type Redirect } from '../../../../buckets/sites/redirects.ts'
 import type { RedirectRule } from './redirect-rule.ts'
 import {
+  builtInPath,
   stripLinkPrefix,
   stripOrigin,
   toAlias,
@@ -29,9 +30,6 @@ export interface OldPosts<P extends Post> extends Pick<MovedUrls, 'site' | 'tags
   /** @returns the reason if the path will not lead to the post. */
   readonly addAlias: (alias: string, post: P) => string | undefined
 }
-
-/** These never consult the table. */
-const fixedPage = /^(?:archive|search|subscribe|tags|feed\.(?:atom|rss|json)|sitemap\.xml)$/
 
 const outside = "it is outside the old blog's path"
 
@@ -73,7 +71,11 @@ export function planRedirects<P extends Post>(
       return old.addAlias(path, post) ?? (inner === undefined ? limit : undefined)
     }
     if (inner === undefined) return outside
-    if (findPost(from)?.status === 'published' || fixedPage.test(inner))
+    // A rule can replace a missing tag or author.
+    const isFixed =
+      /^[^/A-Z]+$/.test(inner) &&
+      (builtInPath.test(inner) || findListing(inner, old) === `/${inner}`)
+    if (findPost(from)?.status === 'published' || isFixed)
       return 'this blog has a page at that path'
     const target = later?.length === 0 ? moveTarget(to, old) : leaveOldPath(to, site)
     if (target === undefined) return "the old site's host is unknown: import again with --old-site"

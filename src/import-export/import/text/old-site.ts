@@ -1,6 +1,7 @@
 /** Where the old site was served, and which URLs belong to it. */
 
 import { parseUrl } from '../../../common/encoding/text.ts'
+import { limits } from '../../../common/limits.ts'
 import { extractIdQuery, extractPath, normalizeHost } from './slugs.ts'
 
 export interface OldSiteUrl {
@@ -46,6 +47,15 @@ export const withScheme = (url: string): string => url.replace(/^\/\//, 'https:/
 
 export const toAlias = (url: string): string =>
   extractIdQuery(url) ?? extractPath(url).replace(/(?:^|\/)index\.html$/, '')
+
+export const isAliasPath = (path: string): boolean =>
+  path !== '' &&
+  path.length <= limits.aliasCharsMax &&
+  !/\p{Cc}|(?:^|\/)\.{1,2}(?:\/|$)/u.test(path)
+
+/** The blog serves these paths without looking for a redirect. */
+export const builtInPath: RegExp =
+  /^(?:|archive(?:\/\d{4}(?:\/\d\d)?)?|search|subscribe|tags|(?:tags|authors)\/[^/]+|(?:admin|api)(?:\/.*)?)$/i
 
 export const withBasePath = (alias: string, basePath: string): string =>
   basePath === '' || alias.startsWith('?') ? alias : `${basePath}/${alias}`.replace(/\/$/, '')

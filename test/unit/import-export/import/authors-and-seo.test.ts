@@ -198,6 +198,17 @@ describe('profiles of a static site', () => {
     },
   )
 
+  test('only reports the authors who have no published post', async () => {
+    const notes = await load({
+      '_config.yml': 'title: A',
+      '_data/authors.yml': `ann: ${json(ann)}\nben: {name: Ben Roy, bio: Rows.}`,
+      '_drafts/pond.md': post('author: ann'),
+      'ann.png': png,
+    })
+    expect([blog.profiles.entries.size, await blog.redirects.list()]).toEqual([0, []])
+    expect(notes.match(/^skipped: profiles/gm)).toHaveLength(2)
+  })
+
   test('imports the pages of terms, but neither drafts nor the authors of a theme', async () => {
     await load({
       ...hugo,
@@ -366,7 +377,9 @@ describe('WordPress', () => {
         ...[1, 2].map((id) => ({ user_id: id, meta_key: 'description', meta_value: 'I dig.' })),
       ),
     ]
-    expect(await load({ 'a.sql': dump.join('\n') }, 'a.sql')).toContain('unused fields: _price')
+    const notes = await load({ 'a.sql': dump.join('\n') }, 'a.sql')
+    expect(notes).toContain('unused fields: _price')
+    expect(notes).toContain('skipped: profiles')
     expect(blog.profiles.get('author/ann')).toMatchObject({
       description: 'I dig.',
       links: [{ name: 'a.test' }],

@@ -141,6 +141,82 @@ describe('redirects and routes', () => {
     expect(await blog.redirects.list()).toEqual([])
   })
 
+  test.each(['erased', 'unpublished'])(
+    'do not name a post that was %s, or its author',
+    async (how) => {
+      const data = {
+        users: [{ id: 'u1', name: 'Ana Lund', slug: 'al' }],
+        posts_authors: [{ post_id: 'tides', author_id: 'u1' }],
+      }
+      const rules = [
+        { from: '/a', to: '/tides/' },
+        { from: '/b', to: '/a' },
+        { from: '/c', to: '/former' },
+        { from: '/former', to: '/tides/', permanent: true },
+        { from: '/me', to: '/author/al/' },
+      ]
+      await importSite({})
+      const { id } = await postAt(blog, 'tides')
+      if (how === 'erased') await blog.erasures.erase({ kind: 'post', id }, 'ed')
+      else
+        await blog.posts.save(id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ed' })
+      const report = await importSite(data, { 'redirects.json': JSON.stringify(rules) })
+      expect(await blog.redirects.list()).toEqual([])
+      expect(report.match(/^redirect rules.*published/gm)).toHaveLength(5)
+    },
+  )
+
+  test('lead to the imported post if its slug was taken, also when the import is repeated', async () => {
+    await createPost(blog, { title: 'Mine', slug: 'tides', body: 'Mine.' })
+    for (const from of ['/a', '/b']) {
+      await importSite({}, { 'redirects.json': JSON.stringify([{ from, to: '/tides/?x=1' }]) })
+      expect(await follow(from)).toBe('302 /posts/tides-2?x=1 200')
+    }
+  })
+
+  test('lead to the tags and authors that the import or the blog has', async () => {
+    await createPost(blog, { body: 'Mine.', tags: ['air'], author: 'Ben' })
+    const targets = ['tag/air', 'tag/sea/rss', 'author/ben', 'author/al', 'tag/no', 'author/no']
+    const rules = targets.map((to, at) => ({ from: `/r${at}`, to }))
+    const data = {
+      users: [{ id: 'u1', name: 'Ana Lund', slug: 'al' }],
+      posts_authors: [{ post_id: 'tides', author_id: 'u1' }],
+      tags: [{ id: 't1', name: 'Sea', slug: 'sea' }],
+      posts_tags: [{ post_id: 'tides', tag_id: 't1' }],
+    }
+    const report = await importSite(data, { 'redirects.json': JSON.stringify(rules) })
+    expect(report.match(/(?<=^redirect rules.*: )\/\w+/gm)).toEqual(['/r4', '/r5'])
+    for (const { from } of rules.slice(0, 4)) expect(await follow(from)).toMatch(/ 200$/)
+  })
+
+  test('of a password-protected site are only reported, as are its settings', async () => {
+    blog = emptyBlog
+    const before = await blog.settings()
+    const settings = toSettings({
+      is_private: 'true',
+      title: 'Sea',
+      description: 'Salt',
+      logo: pier,
+    })
+    const files = { 'redirects.yaml': '302:\n  /album: https://photos.test/share/key' }
+    const report = await importSite({ settings }, files)
+    expect([await blog.settings(), await blog.redirects.list()]).toEqual([before, []])
+    expect(report).toContain('settings.title, settings.description, settings.logo')
+    expect(report).toMatch(/album.*password-protected/)
+  })
+
+  test('malformed slugs and names do not stop the import', async () => {
+    await importSite({
+      posts: [post('tides'), post('../up')],
+      users: [{ id: 'u1', name: 'Ana\ud800', slug: 'a\ud800' }],
+      posts_authors: [{ post_id: 'tides', author_id: 'u1' }],
+      tags: [{ id: 't1', name: 'Sea\ud800', slug: 's\ud800' }],
+      posts_tags: [{ post_id: 'tides', tag_id: 't1' }],
+    })
+    expect(await follow('/tides/')).toBe('301 /posts/tides 200')
+    expect((await postAt(blog, 'up')).aliases).toEqual([])
+  })
+
   test("an author's old URLs lead to their page, also on a custom route or under another's name", async () => {
     const users = [
       { id: 'u1', name: 'Ana Lund', slug: 'ana' },
