@@ -83,7 +83,7 @@ test('the byline lists all co-authors, with the display names of guests', async 
       meta: { 'cap-display_name': 'Mia Guest' },
     },
   ])
-  expect((await post('one')).author).toBe('Bob & Sons, Mia Guest, Zoë')
+  expect((await post('one')).author).toBe('Bob \\& Sons, Mia Guest, Zoë')
 })
 
 test('the "Uncategorized" category does not become a tag', async () => {
