@@ -165,7 +165,7 @@ async function firstPass(
     timeZone,
     language,
     tagAddresses: plan.tags,
-    redirects: planRedirects(rules, plan, listener),
+    redirects: [...planRedirects(rules, plan, listener), ...profiles.listRedirects()],
     siteUrls: [...plan.site.hosts].map((host) => `https://${host}/${plan.site.basePath}`),
   }
 }

@@ -86,8 +86,8 @@ export class SourceTables {
       const [, path = '', rest = ''] = /^(\/[^?#]*)(.*)/s.exec(rule.to) ?? []
       const later = followRedirects((id) => byPath.get(id), path) ?? []
       const found = [rule, ...later].map(({ to }) => isPublic(to))
-      const moved = path && this.#paths.get(extractPath(path))
-      if (found.includes(true) || !found.includes(false))
+      const moved = path === '' ? undefined : this.#paths.get(extractPath(path))
+      if (moved !== '' && (found.includes(true) || !found.includes(false)))
         return [moved ? { ...rule, to: moved + rest } : rule]
       lost.set(rule.from, 'its target is not published in this blog')
       return []

@@ -52,7 +52,9 @@ export function planRedirects<P extends Post>(
     if (problem === undefined) first.getOrInsert(from, { ...rule, from, to })
     return { ...rule, from, to, problem, isIndex: rule.from.endsWith('/index.html') }
   })
-  const findRule = (id: string) => (findPost(id)?.status === 'published' ? null : first.get(id))
+  // A post's own URL ends a chain, also below a prefix that has a rule.
+  const end = { to: '', status: 301 } as const
+  const findRule = (id: string) => (findPost(id)?.status === 'published' ? end : first.get(id))
   const table = new Map<string, Redirect>()
 
   /** @returns why the rule is not imported. */
@@ -60,7 +62,8 @@ export function planRedirects<P extends Post>(
     const { from, to, status } = rule
     if (toRulePath(first.get(from)?.to ?? '') !== toRulePath(to))
       return 'an earlier rule has the same path'
-    const later = to.startsWith('/') ? followRedirects(findRule, to.replace(/[?#].*/s, '')) : []
+    const chain = to.startsWith('/') ? followRedirects(findRule, to.replace(/[?#].*/s, '')) : []
+    const later = chain?.filter((hop) => hop !== end)
     const hops = [rule, ...(later ?? [])]
     const post = hops.map((hop) => findPost(hop.to)).findLast(Boolean)
     if (post !== undefined && post.status !== 'published') return 'its target is not published'

@@ -298,6 +298,9 @@ describe('WordPress', () => {
     })
     expect(await names()).toEqual(['Parks & Gardens'])
     expect(blog.profiles.get('tag/sea').description).toBe('All **fish**.')
+    expect(await blog.redirects.list()).toMatchObject([
+      { from: '/authors/parks/*', to: '/authors/parks-gardens/*' },
+    ])
     expect(notes).toMatch(/unused fields: _yoast_wpseo_meta-robots-noindex, _thumbnail_id$/m)
   })
 

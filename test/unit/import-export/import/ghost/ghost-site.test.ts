@@ -120,6 +120,17 @@ describe('redirects and routes', () => {
     expect(await follow('/shop/')).toBe('301 https://shop.example/tides/')
   })
 
+  test('stop at a post that is below a redirected prefix', async () => {
+    await importSite(
+      {},
+      {
+        'routes.yaml': 'collections:\n  /:\n    permalink: /journal/{slug}/',
+        'redirects.yaml': '301:\n  /old: /journal/tides/\n  ^/journal/(.*): https://shop.example/',
+      },
+    )
+    expect(await follow('/old')).toBe('301 /posts/tides 200')
+  })
+
   test('are relative to the path of the old site', async () => {
     const files = {
       'redirects.yaml': '301:\n  /a: https://sea.example/blog/tides\n302:\n  /b: /tides',
