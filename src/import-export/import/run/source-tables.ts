@@ -1,7 +1,7 @@
 /** Adds a source's profiles and redirect rules. Whatever was set, cleared or removed in the blog stays so. */
 
 import { isSameJson } from '../../../../buckets/canonical-json.ts'
-import { authorKey, slugify } from '../../../../buckets/names.ts'
+import { authorKey, authorKeys, slugify } from '../../../../buckets/names.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { authorPath } from '../../../../buckets/sites/listing-paths.ts'
 import {
@@ -40,6 +40,8 @@ export class SourceTables {
   readonly #inUse = new Set<ProfileName>()
   /** The path in the blog of each post, by its planned path and its old ones. Empty if it is not published. */
   readonly #paths = new Map<string, string>()
+  /** The keys of authors whose names were read as several, by the key of each part. */
+  readonly #joined = new Map<string, string>()
 
   constructor(blog: Blog, target: ImportTarget, media: ImportMedia, tally: ReportBuilder) {
     this.#blog = blog
@@ -60,6 +62,18 @@ export class SourceTables {
       for (const name of listProfileNames(saved.author, saved.tags)) this.#inUse.add(name)
   }
 
+  /** Keeps the pages of `Parks` and `Gardens` working when a public post's byline joins them. */
+  noteByline(before: string, after: string): void {
+    if (before === after) return
+    const [old, keys] = [new Set(authorKeys(before)), new Set(authorKeys(after))]
+    const contains = (text: string, part: string): boolean => `-${text}-`.includes(`-${part}-`)
+    const whole = authorKey(before)
+    for (const key of keys)
+      for (const part of old.difference(keys))
+        if (contains(key, part) && !contains(whole.replace(key, ''), part))
+          this.#joined.set(part, key)
+  }
+
   /** Call after the posts. */
   async save({ profiles = [], redirects = [] }: ImportPlan): Promise<void> {
     const present: SourceProfile[] = []
@@ -73,7 +87,11 @@ export class SourceTables {
     }
     await this.#saveProfiles(present)
     // The old URL of an author's page has their username.
-    await this.#saveRules(redirects.filter(({ to }) => !erasedPages.has(to)))
+    const joined = [...this.#joined].map(
+      ([part, key]) =>
+        ({ from: `${authorPath(part)}/*`, to: `${authorPath(key)}/*`, status: 301 }) as const,
+    )
+    await this.#saveRules([...redirects, ...joined].filter(({ to }) => !erasedPages.has(to)))
   }
 
   async #saveRules(redirects: readonly Redirect[]): Promise<void> {

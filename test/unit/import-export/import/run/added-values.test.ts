@@ -239,6 +239,15 @@ test('profiles and rules are counted, also in a dry run, and what was removed st
   expect(await blog.redirects.list()).toEqual([])
 })
 
+test('the pages of names that a new byline joins redirect, unlike those of a replaced author', async () => {
+  await run({ author: 'Ana, Parks & Gardens' })
+  await run({ author: 'Ana Lund, Parks \\& Gardens' })
+  expect((await blog.redirects.list()).map(({ from, to }) => `${from} ${to}`).sort()).toEqual([
+    '/authors/gardens/* /authors/parks-gardens/*',
+    '/authors/parks/* /authors/parks-gardens/*',
+  ])
+})
+
 test('a full table takes what fits, and the rest is reported', async () => {
   const to = `https://shop.test/${'a'.repeat(1_500)}`
   const redirects = Array.from({ length: 800 }, (_, at) => ({ ...rule, from: `/${at}`, to }))
