@@ -17,7 +17,9 @@ const create = async (input: PostInput) =>
 
 test('pages, feeds and exports have the language and the math of a post', async () => {
   const post = await create(german)
-  expect(await read('/posts/kreis')).toMatch(/<html lang="de">.*<body lang="en".*„Kreis“: <math/s)
+  expect(await read('/posts/kreis')).toMatch(
+    /<html lang="de">.*<body [^>]*lang="en".*„Kreis“: <math/s,
+  )
   expect(await read('/')).toMatch(/<article class="entry" lang="de">.*„Kreis“/s)
   expect(await read('/feed.atom')).toMatch(/<entry xml:lang="de">.*&lt;math/s)
   expect(await read('/feed.rss')).toContain('<dc:language>de</dc:language>')
