@@ -89,7 +89,7 @@ test('a list of authors keeps the pages and suffixes of those who remain', async
   const app = openTestApp()
   const { id } = await createPost(app.blog, { author: 'Roy Lee, PhD' })
   const headers = { 'if-match': '*' }
-  const save = async (authors: unknown[]) =>
+  const save = async (authors: unknown[]): Promise<unknown> =>
     (await app.send('PATCH', `/api/posts/${id}`, { authors }, { headers })).json()
   expect(await save(['Roy Lee, PhD'])).toMatchObject({ author: 'Roy Lee, PhD' })
   expect(await save([{ name: 'Roy Lee' }, 'Cem'])).toMatchObject({ author: 'Roy Lee, PhD, Cem' })
