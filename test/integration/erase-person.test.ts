@@ -136,7 +136,11 @@ async function leaveRecords({ blog }: CommandStore, importFolder: string): Promi
   const own = await openEditorSession(her, ownId)
   own.type('body', (text) => `${text} More ${word}.`)
   await own.press('publish')
-  // What the senders record about it
+  // Her profile, and the page of a former name
+  await api(`PATCH /api/profiles/authors/${displayName}`, { description: word, account: username })
+  const former = { from: `/authors/${word}/*`, to: `/authors/${displayName}/*` }
+  await api('PATCH /api/redirects', { redirects: [former] })
+  // What the senders record about the post
   await blog.deliveries.add(ownId, { attempted: 1, sent: 1 })
   const source = `https://blog.example/posts/on-${word}`
   await blog.mentions.write(ownId, { source, version: '1', links: [], waiting: [], tries: 0 })

@@ -45,9 +45,10 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
   })
 
   // Five posts, their comment counts, the listing, tags and settings take 13 requests. The first page also loads the
-  // recent posts, the spam report and the pinned posts, and needs two requests to confirm that there is no about page.
+  // recent posts, the spam report, the pinned posts and the profiles, and needs two requests to confirm that there is
+  // no about page.
   test.each([
-    ['/', 18, 0],
+    ['/', 19, 0],
     ['/?page=2', 13, 0],
     // In the large blog, tag listings have several segments, and related posts need a page of each. Two requests look
     // up backlinks, by slug and by id.
